@@ -458,7 +458,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -470,7 +470,7 @@
                 <include>packaging/*.java</include>
               </includes>
               <googleJavaFormat>
-                <version>1.28.0</version>
+                <version>2.0.0</version>
               </googleJavaFormat>
             </java>
             <pom>

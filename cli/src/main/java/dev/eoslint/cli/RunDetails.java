@@ -52,11 +52,10 @@ record RunDetails(Arguments arguments, Surroundings surroundings) {
     result
         .summary()
         .kafkaVersions()
-        .forEach(
-            (folder, version) ->
-                modules
-                    .computeIfAbsent(version, first -> new ArrayList<>())
-                    .add(folder.isEmpty() ? "." : folder));
+        .forEach((folder, version) ->
+            modules
+                .computeIfAbsent(version, first -> new ArrayList<>())
+                .add(folder.isEmpty() ? "." : folder));
     for (Map.Entry<String, List<String>> each : modules.entrySet()) {
       print("Kafka clients", each.getKey() + " in " + String.join(", ", each.getValue()));
     }

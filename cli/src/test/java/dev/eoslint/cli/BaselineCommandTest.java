@@ -133,11 +133,9 @@ final class BaselineCommandTest {
   void entryOfAFindingHiddenByConfidenceIsNotStale(@TempDir Path folder) throws IOException {
     Path shop = SampleFolder.create(folder).path();
     SampleRule unsure =
-        new SampleRule(
-            () ->
-                List.of(
-                    Problem.at(Site.startOf("Relay.java"), "Perhaps.")
-                        .withConfidence(Confidence.LOW)));
+        new SampleRule(() ->
+            List.of(
+                Problem.at(Site.startOf("Relay.java"), "Perhaps.").withConfidence(Confidence.LOW)));
 
     assertThat(Call.in(shop).with(unsure).run("baseline").err()).contains("0 entries");
     assertThat(Call.in(shop).with(unsure).run("baseline", "--min-confidence=low").err())

@@ -68,10 +68,9 @@ final class CheckFaultsTest {
     Outcome outcome =
         Call.in(shop.path())
             .with(
-                new SampleRule(
-                    () -> {
-                      throw new IllegalStateException("no such partition");
-                    }))
+                new SampleRule(() -> {
+                  throw new IllegalStateException("no such partition");
+                }))
             .run();
 
     assertThat(outcome.err()).contains("The rule 'sample-rule' failed");
@@ -83,10 +82,9 @@ final class CheckFaultsTest {
     Outcome outcome =
         Call.in(shop.path())
             .with(
-                new SampleRule(
-                    () -> {
-                      throw new LinkageError("no such class");
-                    }))
+                new SampleRule(() -> {
+                  throw new LinkageError("no such class");
+                }))
             .run();
 
     assertThat(outcome.err())

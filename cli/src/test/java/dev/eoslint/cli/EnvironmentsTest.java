@@ -64,12 +64,12 @@ final class EnvironmentsTest {
       delimiter = ';',
       textBlock =
           """
-      Deployment; replicas: 1; 1
-      Deployment; strategy: {rollingUpdate: {maxSurge: 0}}; 1
-      Deployment; strategy: {type: Recreate}; 0
-      StatefulSet; replicas: 1; 0
-      StatefulSet; replicas: ${COUNT}; 1
-      """)
+          Deployment; replicas: 1; 1
+          Deployment; strategy: {rollingUpdate: {maxSurge: 0}}; 1
+          Deployment; strategy: {type: Recreate}; 0
+          StatefulSet; replicas: 1; 0
+          StatefulSet; replicas: ${COUNT}; 1
+          """)
   void oneReplicaExcusesAConstantIdOnlyIfItStopsFirst(String kind, String spec, int exitCode)
       throws IOException {
     project.replace(PACKAGED, UNIQUE, "rentals-");
@@ -94,12 +94,12 @@ final class EnvironmentsTest {
       delimiter = ';',
       textBlock =
           """
-      /config; ''; 1
-      /app/config/kafka; workingDir: /app; 1
-      /config; workingDir: /app; 0
-      /etc/rentals; ''; 0
-      /etc/rentals; env: [{name: SPRING_CONFIG_IMPORT, value: 'file:/etc/rentals/'}]; 1
-      """)
+          /config; ''; 1
+          /app/config/kafka; workingDir: /app; 1
+          /config; workingDir: /app; 0
+          /etc/rentals; ''; 0
+          /etc/rentals; env: [{name: SPRING_CONFIG_IMPORT, value: 'file:/etc/rentals/'}]; 1
+          """)
   void mountedFileCountsWhereBootLoadsIt(String folder, String ofContainer, int exitCode)
       throws IOException {
     write(

@@ -38,11 +38,10 @@ final class JarPlacesTest {
             Stream.concat(
                 ReportFormat.words().stream().map(format -> run("check", format)),
                 MapFormat.words().stream().map(format -> run("map", format))))
-        .allSatisfy(
-            report ->
-                assertThat(report)
-                    .doesNotContain(
-                        "machine jars", "machine%20jars", "/orders/shop-kafka", "/orders/torn"));
+        .allSatisfy(report ->
+            assertThat(report)
+                .doesNotContain(
+                    "machine jars", "machine%20jars", "/orders/shop-kafka", "/orders/torn"));
   }
 
   @Test

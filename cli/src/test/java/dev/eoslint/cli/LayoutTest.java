@@ -128,11 +128,10 @@ final class LayoutTest {
         "Relay.java", "class Relay { KafkaTemplate k;\n" + "  static {}\n".repeat(5) + "}\n");
     List<Problem> problems =
         IntStream.rangeClosed(1, 5)
-            .mapToObj(
-                place ->
-                    Problem.at(
-                        new Site("Relay.java", place + 1, 3, place + 1, 9),
-                        "Place " + place + " is wrong."))
+            .mapToObj(place ->
+                Problem.at(
+                    new Site("Relay.java", place + 1, 3, place + 1, 9),
+                    "Place " + place + " is wrong."))
             .toList();
     return Call.in(shop.path()).with(new SampleRule(() -> problems));
   }

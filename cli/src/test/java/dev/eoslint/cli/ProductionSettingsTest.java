@@ -196,9 +196,9 @@ final class ProductionSettingsTest {
       delimiter = ';',
       textBlock =
           """
-      search-locations=classpath:/b,classpath:/a; b/rentals.yml; a/application.yml
-      search-locations=classpath:/a,classpath:/a/{profile}; a/rentals.yml; a/prod/rentals.yml
-      """)
+          search-locations=classpath:/b,classpath:/a; b/rentals.yml; a/application.yml
+          search-locations=classpath:/a,classpath:/a/{profile}; a/rentals.yml; a/prod/rentals.yml
+          """)
   void laterLocationOfAConfigServerWins(String locations, String earlier, String later)
       throws IOException {
     String resources = "backend/server/src/main/resources/";

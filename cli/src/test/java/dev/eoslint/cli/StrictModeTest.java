@@ -57,15 +57,15 @@ final class StrictModeTest {
       delimiter = '|',
       textBlock =
           """
-      ''                                               | .        | info    | 0
-      ''                                               | --strict | warning | 1
-      strict: true                                     | .        | warning | 1
-      strict: false                                    | --strict | warning | 1
-      guarantees: {Relay.book: at-most-once}           | .        | warning | 1
-      rules: {failure-skipped-then-committed: on}      | .        | info    | 0
-      rules: {failure-skipped-then-committed: warning} | .        | warning | 1
-      rules: {failure-skipped-then-committed: info}    | --strict | info    | 0
-      """)
+          ''                                               | .        | info    | 0
+          ''                                               | --strict | warning | 1
+          strict: true                                     | .        | warning | 1
+          strict: false                                    | --strict | warning | 1
+          guarantees: {Relay.book: at-most-once}           | .        | warning | 1
+          rules: {failure-skipped-then-committed: on}      | .        | info    | 0
+          rules: {failure-skipped-then-committed: warning} | .        | warning | 1
+          rules: {failure-skipped-then-committed: info}    | --strict | info    | 0
+          """)
   void settingsDecideTheSeverity(String settings, String argument, String severity, int exitCode)
       throws IOException {
     project.write(".eoslint.yml", settings);

@@ -63,10 +63,8 @@ final class Cluster implements AutoCloseable {
               waiter.answer(admin.describeTopics(List.of(topic)).allTopicNames()).values()) {
             description
                 .partitions()
-                .forEach(
-                    each ->
-                        request.put(
-                            new TopicPartition(topic, each.partition()), OffsetSpec.latest()));
+                .forEach(each ->
+                    request.put(new TopicPartition(topic, each.partition()), OffsetSpec.latest()));
           }
           waiter
               .answer(admin.listOffsets(request).all())

@@ -105,10 +105,9 @@ final class DrillRun {
   List<RecordMetadata> uncommitted() throws Exception {
     Map<TopicPartition, Long> offsets = group.offsets();
     return sent.stream()
-        .filter(
-            record ->
-                offsets.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L)
-                    <= record.offset())
+        .filter(record ->
+            offsets.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L)
+                <= record.offset())
         .toList();
   }
 

@@ -38,10 +38,9 @@ record Group(String name, Admin admin, Waiter waiter) {
 
   /** Returns the members that have a partition of the topic. During a rebalance there are none. */
   Set<String> readersOf(String topic) throws Exception {
-    return members(
-        member ->
-            member.assignment().topicPartitions().stream()
-                .anyMatch(partition -> partition.topic().equals(topic)));
+    return members(member ->
+        member.assignment().topicPartitions().stream()
+            .anyMatch(partition -> partition.topic().equals(topic)));
   }
 
   /**

@@ -54,14 +54,13 @@ record TransactionalIds(String prefix, Cluster cluster) {
       throws Exception {
     Set<String> changed = new TreeSet<>();
     latest()
-        .forEach(
-            (id, now) -> {
-              TransactionDescription earlier = before.get(id);
-              if (state.test(now.state())
-                  && (earlier == null || !mark.apply(earlier).equals(mark.apply(now)))) {
-                changed.add(id);
-              }
-            });
+        .forEach((id, now) -> {
+          TransactionDescription earlier = before.get(id);
+          if (state.test(now.state())
+              && (earlier == null || !mark.apply(earlier).equals(mark.apply(now)))) {
+            changed.add(id);
+          }
+        });
     return changed;
   }
 

@@ -96,10 +96,9 @@ final class DrillTest {
         .topic("orders")
         .record("alice", "order-1")
         .timeout(Duration.ofMillis(200))
-        .application(
-            () -> {
-              starts.incrementAndGet();
-              return () -> {};
-            });
+        .application(() -> {
+          starts.incrementAndGet();
+          return () -> {};
+        });
   }
 }

@@ -81,28 +81,26 @@ public final class EoslintPlugin implements Plugin<Project> {
 
     Property<Boolean> skip = extension.getSkip();
     for (TaskProvider<? extends EoslintTask> reader : List.of(check, map)) {
-      reader.configure(
-          task -> {
-            task.mustRunAfter(fix, inbox, baseline);
-            task.onlyIf("'skip' is not set", any -> !skip.getOrElse(false));
-          });
+      reader.configure(task -> {
+        task.mustRunAfter(fix, inbox, baseline);
+        task.onlyIf("'skip' is not set", any -> !skip.getOrElse(false));
+      });
     }
     baseline.configure(task -> task.mustRunAfter(fix));
     Provider<SharedSet> printed = SharedSet.named("eoslintPrintedFindings", project);
-    check.configure(
-        task -> {
-          task.usesService(printed);
-          task.getPrintedFindings().set(printed);
-          task.getSarifFile().set(extension.getSarifFile());
-          task.getSarifFile().disallowChanges();
-          task.getStateFile().set(inBuildFolder(project, "eoslint/passed.txt"));
-          task.getRequest()
-              .add(
-                  task.getStateFile()
-                      .getLocationOnly()
-                      .map(file -> Lines.line("state", file.getAsFile())));
-          task.getOutputs().upToDateWhen(new NothingChanged());
-        });
+    check.configure(task -> {
+      task.usesService(printed);
+      task.getPrintedFindings().set(printed);
+      task.getSarifFile().set(extension.getSarifFile());
+      task.getSarifFile().disallowChanges();
+      task.getStateFile().set(inBuildFolder(project, "eoslint/passed.txt"));
+      task.getRequest()
+          .add(
+              task.getStateFile()
+                  .getLocationOnly()
+                  .map(file -> Lines.line("state", file.getAsFile())));
+      task.getOutputs().upToDateWhen(new NothingChanged());
+    });
     new Gate(project, check).install();
   }
 
@@ -122,19 +120,18 @@ public final class EoslintPlugin implements Plugin<Project> {
     project
         .getTasks()
         .withType(EoslintTask.class)
-        .configureEach(
-            task -> {
-              task.setGroup(LifecycleBasePlugin.VERIFICATION_GROUP);
-              task.usesService(turn);
-              task.getTool().from(tool);
-              task.getCacheFolder().set(cacheFolder(project));
-              task.getJvmArgs().convention(extension.getJvmArgs());
-              task.getWorkingFolder().set(project.getLayout().getProjectDirectory());
-              if (!(task instanceof ExplainTask)) {
-                task.getRequest().addAll(project.provider(() -> request(project, extension)));
-                task.dependsOn(project.provider(() -> descriptionTasks(project, extension)));
-              }
-            });
+        .configureEach(task -> {
+          task.setGroup(LifecycleBasePlugin.VERIFICATION_GROUP);
+          task.usesService(turn);
+          task.getTool().from(tool);
+          task.getCacheFolder().set(cacheFolder(project));
+          task.getJvmArgs().convention(extension.getJvmArgs());
+          task.getWorkingFolder().set(project.getLayout().getProjectDirectory());
+          if (!(task instanceof ExplainTask)) {
+            task.getRequest().addAll(project.provider(() -> request(project, extension)));
+            task.dependsOn(project.provider(() -> descriptionTasks(project, extension)));
+          }
+        });
   }
 
   private static Configuration tool(Project project) {

@@ -148,19 +148,18 @@ public abstract class EoslintTask extends DefaultTask {
       throws IOException {
     List<String> general = JvmOptions.general();
     return getProcesses()
-        .javaexec(
-            jvm -> {
-              jvm.setClasspath(getTool());
-              jvm.getMainClass().set("dev.eoslint.cli.GradleMain");
-              jvm.args(arguments);
-              jvm.jvmArgs(general);
-              jvm.jvmArgs(options);
-              jvm.jvmArgs(getJvmArgs().get());
-              jvm.setWorkingDir(getWorkingFolder().get().getAsFile());
-              jvm.setStandardOutput(output);
-              jvm.setErrorOutput(output);
-              jvm.setIgnoreExitValue(true);
-            })
+        .javaexec(jvm -> {
+          jvm.setClasspath(getTool());
+          jvm.getMainClass().set("dev.eoslint.cli.GradleMain");
+          jvm.args(arguments);
+          jvm.jvmArgs(general);
+          jvm.jvmArgs(options);
+          jvm.jvmArgs(getJvmArgs().get());
+          jvm.setWorkingDir(getWorkingFolder().get().getAsFile());
+          jvm.setStandardOutput(output);
+          jvm.setErrorOutput(output);
+          jvm.setIgnoreExitValue(true);
+        })
         .getExitValue();
   }
 }

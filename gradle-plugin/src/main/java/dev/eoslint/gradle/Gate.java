@@ -23,11 +23,10 @@ record Gate(Project project, TaskProvider<CheckTask> check) {
 
   void install() {
     Provider<SharedSet> failed = SharedSet.named("eoslintFailedChecks", project);
-    check.configure(
-        task -> {
-          task.usesService(failed);
-          task.getFailedChecks().set(failed);
-        });
+    check.configure(task -> {
+      task.usesService(failed);
+      task.getFailedChecks().set(failed);
+    });
     for (Project each : project.getAllprojects()) {
       each.getPlugins().withType(LifecycleBasePlugin.class, any -> joinCheckOf(each));
       holdPublishingOf(each, failed);
@@ -69,10 +68,9 @@ record Gate(Project project, TaskProvider<CheckTask> check) {
     CheckTask own = check.get();
     List<Task> askers =
         graph.getAllTasks().stream()
-            .filter(
-                task ->
-                    graph.getDependencies(task).contains(own)
-                        || task.getFinalizedBy().getDependencies(task).contains(own))
+            .filter(task ->
+                graph.getDependencies(task).contains(own)
+                    || task.getFinalizedBy().getDependencies(task).contains(own))
             .toList();
     if (askers.stream().allMatch(this::isCheckOfSubproject)) {
       askers.stream()

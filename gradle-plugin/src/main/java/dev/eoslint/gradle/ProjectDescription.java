@@ -65,22 +65,21 @@ record ProjectDescription(Project project) {
   List<String> module() {
     Lines lines = new Lines();
     main()
-        .ifPresent(
-            main -> {
-              lines.add("folder", Lines.real(project.getProjectDir()));
-              lines.add(
-                  "output", Lines.real(project.getLayout().getBuildDirectory().get().getAsFile()));
-              lines.addAll("sourceRoots", real(main.getJava().getSrcDirs()));
-              kotlinCompilation().forEach(task -> addKotlin(main, task, lines));
-              for (SourceSet each : project.getExtensions().getByType(SourceSetContainer.class)) {
-                if (holdsTests(each.getName())) {
-                  lines.addAll("testRoots", real(each.getAllSource().getSrcDirs()));
-                }
-              }
-              // What a container provides is only on the first. A version on the second wins.
-              addDependencies(configuration(main.getCompileClasspathConfigurationName()), lines);
-              addDependencies(runtime(main), lines);
-            });
+        .ifPresent(main -> {
+          lines.add("folder", Lines.real(project.getProjectDir()));
+          lines.add(
+              "output", Lines.real(project.getLayout().getBuildDirectory().get().getAsFile()));
+          lines.addAll("sourceRoots", real(main.getJava().getSrcDirs()));
+          kotlinCompilation().forEach(task -> addKotlin(main, task, lines));
+          for (SourceSet each : project.getExtensions().getByType(SourceSetContainer.class)) {
+            if (holdsTests(each.getName())) {
+              lines.addAll("testRoots", real(each.getAllSource().getSrcDirs()));
+            }
+          }
+          // What a container provides is only on the first. A version on the second wins.
+          addDependencies(configuration(main.getCompileClasspathConfigurationName()), lines);
+          addDependencies(runtime(main), lines);
+        });
     return lines.toList();
   }
 
@@ -144,15 +143,12 @@ record ProjectDescription(Project project) {
   /** Other projects are read as sources, so their jars need not be built. */
   private Optional<ArtifactView> externalArtifacts() {
     return main()
-        .map(
-            main ->
-                runtime(main)
-                    .getIncoming()
-                    .artifactView(
-                        view ->
-                            view.lenient(true)
-                                .componentFilter(
-                                    id -> !(id instanceof ProjectComponentIdentifier))));
+        .map(main ->
+            runtime(main)
+                .getIncoming()
+                .artifactView(view ->
+                    view.lenient(true)
+                        .componentFilter(id -> !(id instanceof ProjectComponentIdentifier))));
   }
 
   private Optional<SourceSet> main() {

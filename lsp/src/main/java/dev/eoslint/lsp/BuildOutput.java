@@ -77,13 +77,12 @@ final class BuildOutput {
 
   private Set<Path> modulesAround(Stream<Path> sources) {
     Set<Path> folders = new HashSet<>();
-    sources.forEach(
-        file -> {
-          Path folder = file.getParent();
-          while (folder != null && folder.startsWith(root) && folders.add(folder)) {
-            folder = folder.getParent();
-          }
-        });
+    sources.forEach(file -> {
+      Path folder = file.getParent();
+      while (folder != null && folder.startsWith(root) && folders.add(folder)) {
+        folder = folder.getParent();
+      }
+    });
     folders.removeIf(
         folder -> MODULE_ENTRIES.stream().map(folder::resolve).noneMatch(Files::exists));
     return folders;

@@ -104,10 +104,9 @@ final class CodeActions {
         analysis
             .textOf(file)
             .filter(text -> toFix.stream().allMatch(marker -> marker.isDecidedBy(analysis.pass())))
-            .flatMap(
-                text ->
-                    FixAll.atOnce(
-                        text, toFix.stream().flatMap(marker -> marker.fix().stream()).toList()))
+            .flatMap(text ->
+                FixAll.atOnce(
+                    text, toFix.stream().flatMap(marker -> marker.fix().stream()).toList()))
             .flatMap(edit -> fixAll(edit, analysis));
     List<Marker> fixable =
         inRange(shown).stream().filter(marker -> marker.fix().isPresent()).toList();
@@ -141,14 +140,13 @@ final class CodeActions {
 
   private List<CodeAction> actions(
       List<Marker> toFix, List<Marker> toSuppress, Optional<CodeAction> fixAll) {
-    return DeepStack.call(
-        () ->
-            Stream.of(
-                    inRange(toFix).stream().map(this::fix),
-                    inRange(toSuppress).stream().map(this::suppression),
-                    Stream.of(fixAll))
-                .flatMap(each -> each.flatMap(Optional::stream))
-                .toList());
+    return DeepStack.call(() ->
+        Stream.of(
+                inRange(toFix).stream().map(this::fix),
+                inRange(toSuppress).stream().map(this::suppression),
+                Stream.of(fixAll))
+            .flatMap(each -> each.flatMap(Optional::stream))
+            .toList());
   }
 
   private boolean isCurrent(Analysis analysis) {
@@ -172,13 +170,12 @@ final class CodeActions {
     }
     return edits
         .of(List.of(edit), analysis)
-        .map(
-            fitting -> {
-              CodeAction action = new CodeAction(FIX_ALL_TITLE);
-              action.setKind(FIX_ALL);
-              action.setEdit(fitting);
-              return action;
-            });
+        .map(fitting -> {
+          CodeAction action = new CodeAction(FIX_ALL_TITLE);
+          action.setKind(FIX_ALL);
+          action.setEdit(fitting);
+          return action;
+        });
   }
 
   private Optional<CodeAction> fix(Marker marker) {
@@ -198,12 +195,11 @@ final class CodeActions {
     }
     return edits
         .of(fix.get().edits(), origin.analysis())
-        .map(
-            edit -> {
-              CodeAction action = quickFix(title(fix.get(), origin.finding()), edit, marker);
-              action.setIsPreferred(fix.get().isSafe());
-              return action;
-            });
+        .map(edit -> {
+          CodeAction action = quickFix(title(fix.get(), origin.finding()), edit, marker);
+          action.setIsPreferred(fix.get().isSafe());
+          return action;
+        });
   }
 
   private static CodeAction disabled(String title, String kind, String reason) {
@@ -231,32 +227,28 @@ final class CodeActions {
     Optional<Revision> now = documents.at(file).map(Document::current);
     return now.map(Revision::text)
         .or(() -> marker.origin().flatMap(origin -> origin.analysis().textOf(file)))
-        .filter(
-            text ->
-                !catalogue.find(marker.code()).orElseThrow().tags().contains(ABOUT_SUPPRESSIONS))
+        .filter(text ->
+            !catalogue.find(marker.code()).orElseThrow().tags().contains(ABOUT_SUPPRESSIONS))
         .flatMap(text -> insertion(marker, text))
-        .map(
-            insertion -> {
-              Position start = new Position(insertion.line() - 1, 0);
-              Range place =
-                  new Places(documents.revisions(), documents)
-                      .follow(file, new Range(start, start));
-              return quickFix(
-                  "Suppress %s here, with a reason".formatted(marker.code()),
-                  edits.inserting(
-                      file, place, insertion.beforeReason(), REASON, insertion.afterReason()),
-                  marker);
-            });
+        .map(insertion -> {
+          Position start = new Position(insertion.line() - 1, 0);
+          Range place =
+              new Places(documents.revisions(), documents).follow(file, new Range(start, start));
+          return quickFix(
+              "Suppress %s here, with a reason".formatted(marker.code()),
+              edits.inserting(
+                  file, place, insertion.beforeReason(), REASON, insertion.afterReason()),
+              marker);
+        });
   }
 
   /** A line of XML can start inside a tag. */
   private static Optional<SuppressionInsertion> insertion(Marker marker, SourceText text) {
     return SuppressionInsertion.of(
             marker.code(), marker.diagnostic().getRange().getStart().getLine() + 1, text)
-        .filter(
-            insertion ->
-                Syntax.firstError(insertion.applyTo(text, REASON)).isEmpty()
-                    || Syntax.firstError(text).isPresent());
+        .filter(insertion ->
+            Syntax.firstError(insertion.applyTo(text, REASON)).isEmpty()
+                || Syntax.firstError(text).isPresent());
   }
 
   private static CodeAction quickFix(String title, WorkspaceEdit edit, Marker marker) {
@@ -271,11 +263,10 @@ final class CodeActions {
   private List<Marker> inRange(List<Marker> markers) {
     return isWanted(CodeActionKind.QuickFix)
         ? markers.stream()
-            .filter(
-                marker ->
-                    marker.file().equals(file)
-                        && marker.meets(range)
-                        && catalogue.contains(marker.code()))
+            .filter(marker ->
+                marker.file().equals(file)
+                    && marker.meets(range)
+                    && catalogue.contains(marker.code()))
             .toList()
         : List.of();
   }

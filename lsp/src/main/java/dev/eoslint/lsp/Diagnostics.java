@@ -199,15 +199,14 @@ final class Diagnostics {
     }
     return current
         .syntaxError()
-        .map(
-            error ->
-                new Marker(
-                    file,
-                    gap(
-                        current.follower().apply(Positions.range(error.site())),
-                        failingSeverity(),
-                        "The file cannot be parsed.",
-                        "The findings are those of its last version that could.")));
+        .map(error ->
+            new Marker(
+                file,
+                gap(
+                    current.follower().apply(Positions.range(error.site())),
+                    failingSeverity(),
+                    "The file cannot be parsed.",
+                    "The findings are those of its last version that could.")));
   }
 
   private boolean concernsKafka(Path file) {

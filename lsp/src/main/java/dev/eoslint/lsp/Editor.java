@@ -112,9 +112,8 @@ final class Editor implements AutoCloseable {
 
   void close(String uri) {
     FileUris.toPath(uri)
-        .ifPresent(
-            file ->
-                documents.close(file).ifPresent(last -> workspace.closed(file, last.current())));
+        .ifPresent(file ->
+            documents.close(file).ifPresent(last -> workspace.closed(file, last.current())));
   }
 
   void changeFiles(List<FileEvent> events) {
@@ -156,11 +155,10 @@ final class Editor implements AutoCloseable {
   /** Any thread may call it. */
   @Override
   public void close() {
-    loop.run(
-        () -> {
-          workspace.close();
-          loop.close();
-        });
+    loop.run(() -> {
+      workspace.close();
+      loop.close();
+    });
   }
 
   private void answer(CodeActions request, CompletableFuture<List<CodeAction>> answer) {

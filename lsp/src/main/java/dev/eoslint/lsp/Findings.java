@@ -22,10 +22,9 @@ record Findings(ProjectScope scope, List<Marker> restored, List<Analysis> passes
     }
     Stream<Analysis> kept =
         passes.stream()
-            .filter(
-                earlier ->
-                    earlier.isFull()
-                        || (next.pass().isFocused() && !earlier.pass().equals(next.pass())));
+            .filter(earlier ->
+                earlier.isFull()
+                    || (next.pass().isFocused() && !earlier.pass().equals(next.pass())));
     return new Findings(next.scope(), restored, Stream.concat(kept, Stream.of(next)).toList());
   }
 

@@ -52,13 +52,12 @@ final class Hovers {
     Stream<String> rules =
         Stream.concat(markers.stream().map(Marker::code), nameAt(file, position).stream())
             .distinct()
-            .flatMap(
-                name ->
-                    catalogue
-                        .find(name)
-                        .map(Hovers::explanation)
-                        .or(() -> catalogue.findGroup(name).map(Hovers::members))
-                        .stream());
+            .flatMap(name ->
+                catalogue
+                    .find(name)
+                    .map(Hovers::explanation)
+                    .or(() -> catalogue.findGroup(name).map(Hovers::members))
+                    .stream());
     String text = Stream.concat(fixes, rules).collect(Collectors.joining("\n\n---\n\n"));
     return text.isEmpty()
         ? Optional.empty()
@@ -70,16 +69,14 @@ final class Hovers {
     return documents
         .at(file)
         .map(document -> document.buffer().line(position.getLine() + 1))
-        .filter(
-            line ->
-                line.contains("eoslint:") || SettingsFile.SPELLINGS.contains(FileNames.name(file)))
-        .flatMap(
-            line ->
-                WORD.matcher(line)
-                    .results()
-                    .filter(word -> word.start() <= column && column <= word.end())
-                    .map(MatchResult::group)
-                    .findFirst());
+        .filter(line ->
+            line.contains("eoslint:") || SettingsFile.SPELLINGS.contains(FileNames.name(file)))
+        .flatMap(line ->
+            WORD.matcher(line)
+                .results()
+                .filter(word -> word.start() <= column && column <= word.end())
+                .map(MatchResult::group)
+                .findFirst());
   }
 
   private static String members(RuleGroup group) {

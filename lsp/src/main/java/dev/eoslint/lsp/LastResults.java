@@ -43,11 +43,10 @@ final class LastResults implements AutoCloseable {
     }
     return cache.run(key).find(NAME).stream()
         .flatMap(stored -> stored.parts().stream())
-        .map(
-            part ->
-                new Marker(
-                    FileUris.toPath(part.channel()).orElseThrow(),
-                    json.getGson().fromJson(part.text(), Diagnostic.class)))
+        .map(part ->
+            new Marker(
+                FileUris.toPath(part.channel()).orElseThrow(),
+                json.getGson().fromJson(part.text(), Diagnostic.class)))
         .toList();
   }
 
@@ -62,12 +61,11 @@ final class LastResults implements AutoCloseable {
     }
     analysis.revisions().forEach((file, seen) -> open.put(file, seen.document().current()));
     List<Marker> markers = new Diagnostics(analysis, documents).ofSources();
-    writer.run(
-        () -> {
-          if (areSaved(open)) {
-            write(entry, markers);
-          }
-        });
+    writer.run(() -> {
+      if (areSaved(open)) {
+        write(entry, markers);
+      }
+    });
   }
 
   /** Waits for the writes that are under way. */
@@ -78,20 +76,17 @@ final class LastResults implements AutoCloseable {
 
   private void write(Entry entry, List<Marker> markers) {
     Transcript output = new Transcript();
-    markers.forEach(
-        marker ->
-            output.add(
-                marker.file().toUri().toString(), json.getGson().toJson(marker.diagnostic())));
+    markers.forEach(marker ->
+        output.add(marker.file().toUri().toString(), json.getGson().toJson(marker.diagnostic())));
     CachedRun run = cache.run(entry.key());
     run.discardIfUnrepeatable(entry.analysis().result());
     try {
       run.store(
           NAME,
-          run.record(
-              () -> {
-                entry.inputs().forEach(RunInput::announce);
-                return output;
-              }));
+          run.record(() -> {
+            entry.inputs().forEach(RunInput::announce);
+            return output;
+          }));
     } catch (ExecutionException fault) {
       throw new IllegalStateException(fault);
     }

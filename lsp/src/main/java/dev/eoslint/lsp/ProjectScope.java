@@ -47,10 +47,9 @@ record ProjectScope(Path root, Path home, List<Path> inputs) {
     }
     return inputsByHome.entrySet().stream()
         .filter(entry -> Files.isDirectory(entry.getKey().service()))
-        .map(
-            entry ->
-                new ProjectScope(
-                    entry.getKey().root(), entry.getKey().service(), List.copyOf(entry.getValue())))
+        .map(entry ->
+            new ProjectScope(
+                entry.getKey().root(), entry.getKey().service(), List.copyOf(entry.getValue())))
         .toList();
   }
 

@@ -83,9 +83,8 @@ final class Projects {
   private List<Project> activeFirst(Snapshot snapshot) {
     return byFolders.values().stream()
         .sorted(
-            Comparator.comparingInt(
-                project ->
-                    -snapshot.active().map(project.findings().scope()::depthAround).orElse(0)))
+            Comparator.comparingInt(project ->
+                -snapshot.active().map(project.findings().scope()::depthAround).orElse(0)))
         .toList();
   }
 
@@ -120,12 +119,11 @@ final class Projects {
   /** Returns the files that have changed since the last call, where the editor does not watch. */
   Set<Path> poll() {
     Set<Path> changed = new HashSet<>();
-    polled.replaceAll(
-        (root, before) -> {
-          DiskState now = DiskState.of(root);
-          changed.addAll(now.changesSince(before));
-          return now;
-        });
+    polled.replaceAll((root, before) -> {
+      DiskState now = DiskState.of(root);
+      changed.addAll(now.changesSince(before));
+      return now;
+    });
     byFolders.values().forEach(project -> changed.addAll(project.pollPeers()));
     byFolders.values().forEach(project -> changed.addAll(project.pollBuildOutput()));
     return changed;
@@ -137,9 +135,8 @@ final class Projects {
         scopes.stream()
             .filter(ProjectScope::coversAProject)
             .map(ProjectScope::root)
-            .filter(
-                root ->
-                    !snapshot.watched() || snapshot.folders().stream().noneMatch(root::startsWith))
+            .filter(root ->
+                !snapshot.watched() || snapshot.folders().stream().noneMatch(root::startsWith))
             .toList();
     polled.keySet().retainAll(roots);
     roots.forEach(root -> polled.computeIfAbsent(root, DiskState::of));

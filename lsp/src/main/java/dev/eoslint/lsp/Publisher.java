@@ -25,19 +25,17 @@ final class Publisher {
   void publish(Analyses analyses) {
     Map<String, PublishDiagnosticsParams> now = new TreeMap<>();
     byFile(analyses)
-        .forEach(
-            (file, diagnostics) -> {
-              String uri = documents.uriOf(file);
-              Integer version = documents.at(file).map(Document::version).orElse(null);
-              now.put(uri, new PublishDiagnosticsParams(uri, diagnostics, version));
-            });
-    // First, since the editor may take another spelling of a URI for the same file.
-    published.forEach(
-        (uri, before) -> {
-          if (!now.containsKey(uri) && !before.getDiagnostics().isEmpty()) {
-            client.publishDiagnostics(new PublishDiagnosticsParams(uri, List.of()));
-          }
+        .forEach((file, diagnostics) -> {
+          String uri = documents.uriOf(file);
+          Integer version = documents.at(file).map(Document::version).orElse(null);
+          now.put(uri, new PublishDiagnosticsParams(uri, diagnostics, version));
         });
+    // First, since the editor may take another spelling of a URI for the same file.
+    published.forEach((uri, before) -> {
+      if (!now.containsKey(uri) && !before.getDiagnostics().isEmpty()) {
+        client.publishDiagnostics(new PublishDiagnosticsParams(uri, List.of()));
+      }
+    });
     now.values().stream()
         .filter(each -> !each.equals(published.get(each.getUri())))
         .forEach(client::publishDiagnostics);
@@ -50,15 +48,13 @@ final class Publisher {
     for (Findings findings : analyses.all()) {
       Stream<Marker> own =
           findings.ofSources(documents).stream()
-              .filter(
-                  marker ->
-                      analyses.of(marker.file()).orElse(findings).scope().equals(findings.scope()));
+              .filter(marker ->
+                  analyses.of(marker.file()).orElse(findings).scope().equals(findings.scope()));
       Stream.concat(own, findings.ofSetup(documents).stream())
-          .forEach(
-              marker ->
-                  byFile
-                      .computeIfAbsent(marker.file(), first -> new ArrayList<>())
-                      .add(marker.diagnostic()));
+          .forEach(marker ->
+              byFile
+                  .computeIfAbsent(marker.file(), first -> new ArrayList<>())
+                  .add(marker.diagnostic()));
       findings.newest().stream()
           .flatMap(analysis -> analysis.revisions().keySet().stream())
           .forEach(file -> byFile.putIfAbsent(file, new ArrayList<>()));

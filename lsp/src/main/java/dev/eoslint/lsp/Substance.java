@@ -158,11 +158,10 @@ final class Substance {
     return List.of(
         file.notices(),
         file.documents().stream()
-            .map(
-                document ->
-                    document.entries().stream()
-                        .map(entry -> Map.entry(entry.key(), entry.value()))
-                        .toList())
+            .map(document ->
+                document.entries().stream()
+                    .map(entry -> Map.entry(entry.key(), entry.value()))
+                    .toList())
             .toList());
   }
 

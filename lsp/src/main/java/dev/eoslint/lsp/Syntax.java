@@ -27,11 +27,10 @@ final class Syntax {
   static Optional<Notice> firstError(SourceText text) {
     return FileKind.of(text.path())
         .filter(kind -> text.content().length() <= SourceTree.MAXIMAL_SIZE)
-        .flatMap(
-            kind ->
-                DeepStack.call(() -> notices(kind, text)).stream()
-                    .filter(notice -> notice.level() == Notice.Level.INCOMPLETE)
-                    .findFirst());
+        .flatMap(kind ->
+            DeepStack.call(() -> notices(kind, text)).stream()
+                .filter(notice -> notice.level() == Notice.Level.INCOMPLETE)
+                .findFirst());
   }
 
   private static List<Notice> notices(FileKind kind, SourceText text) {

@@ -126,15 +126,13 @@ final class Workspace implements AutoCloseable {
 
   /** Stops polling the workspace folders, after one more look for what the editor has missed. */
   void relyOnWatchers() {
-    analysis.run(
-        () -> {
-          Set<Path> missed = projects.poll();
-          loop.run(
-              () -> {
-                watched = true;
-                changedOnDisk(missed);
-              });
-        });
+    analysis.run(() -> {
+      Set<Path> missed = projects.poll();
+      loop.run(() -> {
+        watched = true;
+        changedOnDisk(missed);
+      });
+    });
   }
 
   /** A build or a save must not cancel a run, since neither changes a text that it reads. */
@@ -257,14 +255,13 @@ final class Workspace implements AutoCloseable {
     /** An outdated result would only flicker, but it is better than none. */
     @Override
     public void found(Analyses analyses) {
-      loop.run(
-          () -> {
-            boolean first = latest.all().isEmpty();
-            latest = analyses;
-            if (first || !cancelled) {
-              listener.accept(analyses);
-            }
-          });
+      loop.run(() -> {
+        boolean first = latest.all().isEmpty();
+        latest = analyses;
+        if (first || !cancelled) {
+          listener.accept(analyses);
+        }
+      });
     }
 
     @Override
@@ -275,12 +272,11 @@ final class Workspace implements AutoCloseable {
 
     @Override
     public void completed(LastResults.Entry entry) {
-      loop.run(
-          () -> {
-            if (!cancelled) {
-              results.store(entry, documents);
-            }
-          });
+      loop.run(() -> {
+        if (!cancelled) {
+          results.store(entry, documents);
+        }
+      });
     }
 
     private boolean isCancelled() {

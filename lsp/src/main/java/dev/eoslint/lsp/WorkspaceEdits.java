@@ -81,12 +81,8 @@ record WorkspaceEdits(Documents documents, ClientFeatures features) {
       return new WorkspaceEdit(byUri);
     }
     WorkspaceEdit edit = new WorkspaceEdit(new ArrayList<>());
-    byFile.forEach(
-        (file, edits) ->
-            add(
-                edit,
-                file,
-                edits.stream().map(Either::<TextEdit, SnippetTextEdit>forLeft).toList()));
+    byFile.forEach((file, edits) ->
+        add(edit, file, edits.stream().map(Either::<TextEdit, SnippetTextEdit>forLeft).toList()));
     return edit;
   }
 

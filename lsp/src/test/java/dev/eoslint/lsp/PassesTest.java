@@ -89,10 +89,9 @@ final class PassesTest extends GatedTestBase {
     gate.release();
 
     assertThat(editor.settled().published())
-        .filteredOn(
-            sent ->
-                sent.getDiagnostics().stream()
-                    .anyMatch(each -> each.getCode().getLeft().equals(CONSTANT_ID)))
+        .filteredOn(sent ->
+            sent.getDiagnostics().stream()
+                .anyMatch(each -> each.getCode().getLeft().equals(CONSTANT_ID)))
         .extracting(PublishDiagnosticsParams::getUri)
         .containsExactly(TestEditor.uri(second), TestEditor.uri(first));
   }
@@ -188,11 +187,10 @@ final class PassesTest extends GatedTestBase {
   /** The check before each entry point is not in the middle of anything. */
   private static boolean isCalledFrom(String stage) {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .map(StackWalker.StackFrame::getClassName)
-                    .takeWhile(name -> !name.endsWith(".EntryPointRunner"))
-                    .anyMatch(name -> name.endsWith(stage)));
+        .walk(frames ->
+            frames
+                .map(StackWalker.StackFrame::getClassName)
+                .takeWhile(name -> !name.endsWith(".EntryPointRunner"))
+                .anyMatch(name -> name.endsWith(stage)));
   }
 }

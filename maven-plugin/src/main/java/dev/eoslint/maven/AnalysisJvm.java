@@ -50,11 +50,10 @@ record AnalysisJvm(List<Path> classPath, List<String> userOptions, Optional<Path
         List<String> preferences = acceptedPreferences(builder, file);
         ClassDataArchive archive =
             archiveFor(builder.environment(), analyzes)
-                .ifAccepted(
-                    sharing -> {
-                      writeArguments(file, preferences, sharing);
-                      return starts(builder, file);
-                    });
+                .ifAccepted(sharing -> {
+                  writeArguments(file, preferences, sharing);
+                  return starts(builder, file);
+                });
         writeArguments(file, preferences, archive.options());
         Process process =
             builder

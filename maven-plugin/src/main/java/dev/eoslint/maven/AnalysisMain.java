@@ -41,23 +41,21 @@ public final class AnalysisMain {
     CompletionService<Void> threads =
         new ExecutorCompletionService<>(work -> Daemons.of(work).start());
     var unusedReader =
-        threads.submit(
-            () -> {
-              MessageLines.read(System.in, requests::add, text -> {});
-              return null;
-            });
+        threads.submit(() -> {
+          MessageLines.read(System.in, requests::add, text -> {});
+          return null;
+        });
     var unusedWorker =
-        threads.submit(
-            () -> {
-              OutputStream out = new FileOutputStream(FileDescriptor.out);
-              Order order = (Order) requests.take();
-              RunProgress progress = new RunProgress(System::nanoTime);
-              Daemons.of(() -> tellStatus(progress, out)).start();
-              OrderedAnalysis analysis = OrderedAnalysis.run(order, progress, System.out::println);
-              while (true) {
-                send(analysis.answer(requests.take()), out);
-              }
-            });
+        threads.submit(() -> {
+          OutputStream out = new FileOutputStream(FileDescriptor.out);
+          Order order = (Order) requests.take();
+          RunProgress progress = new RunProgress(System::nanoTime);
+          Daemons.of(() -> tellStatus(progress, out)).start();
+          OrderedAnalysis analysis = OrderedAnalysis.run(order, progress, System.out::println);
+          while (true) {
+            send(analysis.answer(requests.take()), out);
+          }
+        });
     // The first thread to end, with the input or by a fault, ends the JVM.
     threads.take().get();
   }

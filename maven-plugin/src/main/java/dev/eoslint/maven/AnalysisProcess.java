@@ -160,17 +160,16 @@ final class AnalysisProcess implements Outputs {
   }
 
   private void send(Object message) {
-    sender.execute(
-        () -> {
-          try {
-            MessageLines.write(message, process.getOutputStream());
-          } catch (IOException ended) {
-            // The receiver sees the end too, with the reason that the process has printed.
-          } catch (RuntimeException unsendable) {
-            printed.add(unsendable.toString());
-            process.destroy();
-          }
-        });
+    sender.execute(() -> {
+      try {
+        MessageLines.write(message, process.getOutputStream());
+      } catch (IOException ended) {
+        // The receiver sees the end too, with the reason that the process has printed.
+      } catch (RuntimeException unsendable) {
+        printed.add(unsendable.toString());
+        process.destroy();
+      }
+    });
   }
 
   private void closeInput() {

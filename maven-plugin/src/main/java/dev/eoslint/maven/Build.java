@@ -87,10 +87,8 @@ final class Build {
         .filter(each -> each.getId().equals(execution.getExecutionId()))
         .filter(each -> each.getGoals().contains(execution.getGoal()))
         .filter(each -> !binding().skips(each, project))
-        .map(
-            each ->
-                Objects.requireNonNullElse(
-                    each.getPhase(), execution.getMojoDescriptor().getPhase()))
+        .map(each ->
+            Objects.requireNonNullElse(each.getPhase(), execution.getMojoDescriptor().getPhase()))
         .findFirst();
   }
 

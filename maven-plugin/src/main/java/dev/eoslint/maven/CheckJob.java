@@ -32,11 +32,10 @@ record CheckJob(
   /** Returns the jars of all modules as one text. No path holds the characters that part them. */
   String classPaths() {
     return modules.stream()
-        .map(
-            module ->
-                module.classPath().stream()
-                    .map(jar -> FileNames.toString(jar) + "\0")
-                    .collect(Collectors.joining()))
+        .map(module ->
+            module.classPath().stream()
+                .map(jar -> FileNames.toString(jar) + "\0")
+                .collect(Collectors.joining()))
         .collect(Collectors.joining("\0"));
   }
 

@@ -27,16 +27,13 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
       DownloadMark downloaded = new DownloadMark(results.run(options, build.dependencyHashes()));
       StandbyJvm standby = new StandbyJvm(jvm.get(), build, log);
       FutureTask<EarlyAnalysis> begun =
-          new FutureTask<>(
-              () -> {
-                CheckJob job = job(options, results, Optional.of(standby));
-                downloaded.setIfComplete(job.modules());
-                return new EarlyAnalysis(
-                    job,
-                    standby
-                        .get(/* analyzes= */ false)
-                        .given(new Order(job, cache, /* early= */ true)));
-              });
+          new FutureTask<>(() -> {
+            CheckJob job = job(options, results, Optional.of(standby));
+            downloaded.setIfComplete(job.modules());
+            return new EarlyAnalysis(
+                job,
+                standby.get(/* analyzes= */ false).given(new Order(job, cache, /* early= */ true)));
+          });
       early.add(options, begun);
       // A process that starts after the end of a short build would be left behind.
       build.end().add(() -> EarlyAnalyses.await(begun, log));

@@ -48,9 +48,8 @@ final class GoalBinding {
         ? Role.LEAVES_TO_OTHERS
         : roleOf(
             executions.stream()
-                .allMatch(
-                    execution ->
-                        NO_PHASE.equals(execution.getPhase()) || skips(execution, project)));
+                .allMatch(execution ->
+                    NO_PHASE.equals(execution.getPhase()) || skips(execution, project)));
   }
 
   /** Returns the phases in which a project runs the goal without skipping it. */

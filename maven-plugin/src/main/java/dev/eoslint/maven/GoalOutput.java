@@ -81,10 +81,9 @@ sealed interface GoalOutput extends Serializable {
       LintResult result = judged(analysis);
       try {
         new ModuleVerdict(result, options.failOn(), failOnIncomplete, options.failOnGaps())
-            .pronounce(
-                () ->
-                    BuildFailure.inMaven(result, options.failOn(), options.workingFolder())
-                        .message(report, analysis.reported(), mode));
+            .pronounce(() ->
+                BuildFailure.inMaven(result, options.failOn(), options.workingFolder())
+                    .message(report, analysis.reported(), mode));
       } catch (MojoFailureException failure) {
         to.add(MESSAGE, ModuleLog.withPrefix(String.valueOf(failure.getMessage()), goalPrefix));
       }

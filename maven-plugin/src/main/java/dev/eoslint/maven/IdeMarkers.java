@@ -168,12 +168,11 @@ final class IdeMarkers {
     /** An IDE marks only the files of a project, so the POM stands for the jars that it brings. */
     Marker inProject() {
       return JarPlaces.folderOf(site)
-          .map(
-              folder ->
-                  new Marker(
-                      Site.startOf(folder + POM),
-                      severity,
-                      site.library().isPresent() ? site + ": " + text : text))
+          .map(folder ->
+              new Marker(
+                  Site.startOf(folder + POM),
+                  severity,
+                  site.library().isPresent() ? site + ": " + text : text))
           .orElse(this);
     }
 

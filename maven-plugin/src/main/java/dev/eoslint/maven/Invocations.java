@@ -104,9 +104,8 @@ record Invocations(MavenSession session, Resolutions known) {
     return Optional.ofNullable(mustExist ? when.getFile().getExists() : when.getFile().getMissing())
         .map(path -> path.replace("${basedir}", ".").replace("${project.basedir}", "."))
         .filter(path -> !path.contains("${") && !path.contains("*"))
-        .map(
-            path ->
-                Disk.exists(FileNames.resolve(module.getBasedir().toPath(), path)) == mustExist);
+        .map(path ->
+            Disk.exists(FileNames.resolve(module.getBasedir().toPath(), path)) == mustExist);
   }
 
   private static boolean isMereDefault(Profile profile) {

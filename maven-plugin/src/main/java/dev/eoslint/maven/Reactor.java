@@ -66,9 +66,8 @@ record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Pa
       // An unharmed application must not fail for a library that lacks the goal.
       return holder.kind() == BuildModule.Kind.REQUESTED
           && speakerFor(holder)
-              .filter(
-                  speaker ->
-                      speaker.equals(holder) || speaker.kind() == BuildModule.Kind.AGGREGATOR)
+              .filter(speaker ->
+                  speaker.equals(holder) || speaker.kind() == BuildModule.Kind.AGGREGATOR)
               .isPresent();
     }
     // Kotlin code that is still to be compiled may refute the finding.

@@ -110,12 +110,11 @@ final class BuildAnalysisTest {
   @Test
   void failureCountsItsOwnFindingsApartFromThoseOfOtherModules() {
     assertThatExceptionOfType(MojoFailureException.class)
-        .isThrownBy(
-            () ->
-                new Gate()
-                    .pass(
-                        new SharedAnalyses.Shared(check, true),
-                        verdictOf("orders", FailingLevel.WARNING)))
+        .isThrownBy(() ->
+            new Gate()
+                .pass(
+                    new SharedAnalyses.Shared(check, true),
+                    verdictOf("orders", FailingLevel.WARNING)))
         .withMessageMatching(
             "eoslint found 1 error,.*Other modules have 1 error(?s).*orders/A.java.*")
         .withMessageNotContaining("B.java");
@@ -130,11 +129,9 @@ final class BuildAnalysisTest {
         new SharedAnalyses.Shared(beforeKotlin, true), verdictOf("orders", FailingLevel.WARNING));
 
     assertThatExceptionOfType(MojoFailureException.class)
-        .isThrownBy(
-            () ->
-                gate.pass(
-                    new SharedAnalyses.Shared(check, true),
-                    verdictOf("billing", FailingLevel.NEVER)))
+        .isThrownBy(() ->
+            gate.pass(
+                new SharedAnalyses.Shared(check, true), verdictOf("billing", FailingLevel.NEVER)))
         .withMessageContaining("orders/A.java");
   }
 
@@ -151,12 +148,11 @@ final class BuildAnalysisTest {
                     TestBuilds.module("billing", root.resolve("billing"), Role.REPORTS))));
 
     assertThatExceptionOfType(MojoFailureException.class)
-        .isThrownBy(
-            () ->
-                new Gate()
-                    .pass(
-                        new SharedAnalyses.Shared(withStaleEntry, true),
-                        verdictOf("parent", FailingLevel.WARNING)))
+        .isThrownBy(() ->
+            new Gate()
+                .pass(
+                    new SharedAnalyses.Shared(withStaleEntry, true),
+                    verdictOf("parent", FailingLevel.WARNING)))
         .withMessageMatching("(?s)eoslint found 1 error.*B.java:1: error.*needs pruning.*");
   }
 

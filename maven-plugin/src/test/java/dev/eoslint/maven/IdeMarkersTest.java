@@ -161,11 +161,10 @@ final class IdeMarkersTest {
     Reactor reactor =
         TestBuilds.reactor(List.of(TestBuilds.module(module, folder.toRealPath(), Role.REPORTS)));
     new IdeMarkers(ide, folder, "default")
-        .update(
-            () -> {
-              runs++;
-              return new Analyzer(reactor, folder).checkModules(OPTIONS);
-            });
+        .update(() -> {
+          runs++;
+          return new Analyzer(reactor, folder).checkModules(OPTIONS);
+        });
   }
 
   private void write(String file, String content) throws IOException {

@@ -73,11 +73,10 @@ final class ModuleLogTest {
   void infosPastTheFirstFewOfARuleAreCountedUnlessAllAreAskedFor() {
     List<Finding> findings =
         Stream.of("A", "B", "C", "D", "E")
-            .flatMap(
-                name ->
-                    Stream.of(
-                        finding(name + ".java", Severity.INFO),
-                        finding(name + ".yml", Severity.WARNING)))
+            .flatMap(name ->
+                Stream.of(
+                    finding(name + ".java", Severity.INFO),
+                    finding(name + ".yml", Severity.WARNING)))
             .toList();
     new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, findings, List.of()));
     RecordingLog full = new RecordingLog();

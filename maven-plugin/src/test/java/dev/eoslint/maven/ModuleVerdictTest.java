@@ -28,10 +28,8 @@ final class ModuleVerdictTest {
   void advisoryGapsNeverFail() {
     LintResult result = Results.withAdvisoryGapIn("A.java", findings());
 
-    assertThatCode(
-            () ->
-                new ModuleVerdict(result, FailingLevel.NEVER, true, true)
-                    .pronounce(() -> ON_FINDINGS))
+    assertThatCode(() ->
+            new ModuleVerdict(result, FailingLevel.NEVER, true, true).pronounce(() -> ON_FINDINGS))
         .doesNotThrowAnyException();
   }
 
@@ -39,16 +37,12 @@ final class ModuleVerdictTest {
   void gapsFailOnlyOnRequest() {
     LintResult result = Results.withGapIn("compose.yml", findings());
 
-    assertThatCode(
-            () ->
-                new ModuleVerdict(result, FailingLevel.NEVER, true, false)
-                    .pronounce(() -> ON_FINDINGS))
+    assertThatCode(() ->
+            new ModuleVerdict(result, FailingLevel.NEVER, true, false).pronounce(() -> ON_FINDINGS))
         .doesNotThrowAnyException();
     assertThatExceptionOfType(MojoFailureException.class)
-        .isThrownBy(
-            () ->
-                new ModuleVerdict(result, FailingLevel.NEVER, false, true)
-                    .pronounce(() -> ON_FINDINGS))
+        .isThrownBy(() ->
+            new ModuleVerdict(result, FailingLevel.NEVER, false, true).pronounce(() -> ON_FINDINGS))
         .withMessageContainingAll("'failOnGaps'", "compose.yml:[1,1]", "It cannot be parsed.");
   }
 
@@ -72,16 +66,12 @@ final class ModuleVerdictTest {
   void whatIsMissingPassesUnlessTheUserWantsAllOfIt() {
     LintResult result = result(root, List.of(), List.of(incomplete("A.java")));
 
-    assertThatCode(
-            () ->
-                new ModuleVerdict(result, FailingLevel.INFO, false, false)
-                    .pronounce(() -> ON_FINDINGS))
+    assertThatCode(() ->
+            new ModuleVerdict(result, FailingLevel.INFO, false, false).pronounce(() -> ON_FINDINGS))
         .doesNotThrowAnyException();
     assertThatExceptionOfType(MojoExecutionException.class)
-        .isThrownBy(
-            () ->
-                new ModuleVerdict(result, FailingLevel.INFO, true, false)
-                    .pronounce(() -> ON_FINDINGS))
+        .isThrownBy(() ->
+            new ModuleVerdict(result, FailingLevel.INFO, true, false).pronounce(() -> ON_FINDINGS))
         .withMessageStartingWith("The analysis is incomplete")
         .withMessageEndingWith("A.java:[1,1] It cannot be parsed.");
   }

@@ -47,9 +47,8 @@ final class ParameterListTest {
 
     assertThat(mojos())
         .isNotEmpty()
-        .allSatisfy(
-            mojo ->
-                assertThat(page).contains("| `mvn eoslint:" + mojo.getChild("goal").getValue()));
+        .allSatisfy(mojo ->
+            assertThat(page).contains("| `mvn eoslint:" + mojo.getChild("goal").getValue()));
   }
 
   private static List<String> entries(MatchResult row) {

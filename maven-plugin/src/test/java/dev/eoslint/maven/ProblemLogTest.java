@@ -39,12 +39,11 @@ final class ProblemLogTest {
   void everyErrorAndWarningHasANodeInEveryKindOfFile() {
     Finding[] findings =
         Stream.of(".java", ".kt", ".yml", ".properties")
-            .flatMap(
-                kind ->
-                    Stream.of(
-                        finding("A" + kind, Severity.ERROR),
-                        finding("B" + kind, Severity.WARNING),
-                        finding("C" + kind, Severity.INFO)))
+            .flatMap(kind ->
+                Stream.of(
+                    finding("A" + kind, Severity.ERROR),
+                    finding("B" + kind, Severity.WARNING),
+                    finding("C" + kind, Severity.INFO)))
             .toArray(Finding[]::new);
 
     assertThat(treeOf(findings))

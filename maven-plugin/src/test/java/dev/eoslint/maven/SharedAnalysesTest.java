@@ -41,12 +41,11 @@ final class SharedAnalysesTest {
     for (int module = 0; module < modules; module++) {
       String id = "module-" + module;
       answers.add(
-          builder.submit(
-              () -> {
-                start.countDown();
-                start.await();
-                return ask("default", id, NO_OPTIONS);
-              }));
+          builder.submit(() -> {
+            start.countDown();
+            start.await();
+            return ask("default", id, NO_OPTIONS);
+          }));
     }
     List<Shared> got = new ArrayList<>();
     for (Future<Shared> answer : answers) {
@@ -91,16 +90,15 @@ final class SharedAnalysesTest {
   @Test
   void failedAnalysisIsTriedAgain() throws MojoExecutionException {
     assertThatExceptionOfType(MojoExecutionException.class)
-        .isThrownBy(
-            () ->
-                new SharedAnalyses(shared, List.of())
-                    .get(
-                        "default",
-                        "orders",
-                        NO_OPTIONS,
-                        options -> {
-                          throw new MojoExecutionException("It failed.");
-                        }))
+        .isThrownBy(() ->
+            new SharedAnalyses(shared, List.of())
+                .get(
+                    "default",
+                    "orders",
+                    NO_OPTIONS,
+                    options -> {
+                      throw new MojoExecutionException("It failed.");
+                    }))
         .withMessage("It failed.");
 
     assertThat(ask("default", "billing", NO_OPTIONS).fresh()).isTrue();

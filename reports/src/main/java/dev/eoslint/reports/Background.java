@@ -65,10 +65,9 @@ record Background(Counterexample steps, List<RelatedSite> calls, List<RelatedSit
   private static boolean onlyHandlesAFault(List<Step> steps, Site reported) {
     return steps.stream().noneMatch(step -> step.kind() == Kind.RECOVERY)
         && IntStream.range(1, steps.size() - 1)
-            .anyMatch(
-                index ->
-                    steps.get(index - 1).kind() == Kind.FAULT
-                        && sameLine(steps.get(index).site(), reported));
+            .anyMatch(index ->
+                steps.get(index - 1).kind() == Kind.FAULT
+                    && sameLine(steps.get(index).site(), reported));
   }
 
   private static boolean sameLine(Site one, Site other) {

@@ -56,26 +56,24 @@ final class BoxLabels {
   private void tellApart(List<PipelineVerdict> sameName) {
     sameName.stream()
         .collect(groupingBy(pipeline -> places(List.of(pipeline.site()))))
-        .forEach(
-            (place, here) -> {
-              for (int index = 0; index < here.size(); index++) {
-                placesById.put(
-                    here.get(index).id(), here.size() == 1 ? place : place + " #" + (index + 1));
-              }
-            });
+        .forEach((place, here) -> {
+          for (int index = 0; index < here.size(); index++) {
+            placesById.put(
+                here.get(index).id(), here.size() == 1 ? place : place + " #" + (index + 1));
+          }
+        });
   }
 
   private String places(List<Site> sites) {
     return sites.stream()
         .map(Site::file)
         .distinct()
-        .map(
-            file ->
-                sites.stream()
-                    .filter(site -> site.file().equals(file))
-                    .map(site -> String.valueOf(site.startLine()))
-                    .distinct()
-                    .collect(joining(", ", shortPath(file) + ":", "")))
+        .map(file ->
+            sites.stream()
+                .filter(site -> site.file().equals(file))
+                .map(site -> String.valueOf(site.startLine()))
+                .distinct()
+                .collect(joining(", ", shortPath(file) + ":", "")))
         .collect(joining("; "));
   }
 

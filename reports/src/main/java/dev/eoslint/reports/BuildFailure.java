@@ -97,10 +97,8 @@ public final class BuildFailure {
         .map(Finding::site)
         .filter(site -> site.isInCode() && !JarPlaces.contains(site))
         .findFirst()
-        .ifPresent(
-            site ->
-                lines.add(
-                    "To see why a line is reported: " + commands.whyPrefix() + argument(site)));
+        .ifPresent(site ->
+            lines.add("To see why a line is reported: " + commands.whyPrefix() + argument(site)));
     lines.addAll(DeepStack.call(() -> suppressions(failing)));
     lines.add("To accept all current findings, and fail only on new ones: " + commands.baseline());
     return lines.stream().map(Printable::oneLine).collect(Collectors.joining("\n"));
@@ -163,16 +161,14 @@ public final class BuildFailure {
         sources
             .text(file)
             .flatMap(text -> SuppressionInsertion.of(finding, text))
-            .ifPresent(
-                comment ->
-                    lines.add(
-                        "%s above line %s of %s: %s"
-                            .formatted(
-                                lines.isEmpty() ? "To accept a finding, add a comment, as" : "  or",
-                                comment.line(),
-                                Folders.name(file),
-                                (comment.beforeReason() + "REASON" + comment.afterReason())
-                                    .strip())));
+            .ifPresent(comment ->
+                lines.add(
+                    "%s above line %s of %s: %s"
+                        .formatted(
+                            lines.isEmpty() ? "To accept a finding, add a comment, as" : "  or",
+                            comment.line(),
+                            Folders.name(file),
+                            (comment.beforeReason() + "REASON" + comment.afterReason()).strip())));
       }
     }
     return lines;
@@ -182,9 +178,8 @@ public final class BuildFailure {
   private boolean takesComment(Finding finding) {
     return !JarPlaces.contains(finding.site())
         && result.rules().stream()
-            .noneMatch(
-                rule ->
-                    rule.name().equals(finding.rule()) && rule.tags().contains(ABOUT_SUPPRESSIONS));
+            .noneMatch(rule ->
+                rule.name().equals(finding.rule()) && rule.tags().contains(ABOUT_SUPPRESSIONS));
   }
 
   private String placeOf(Site site) {

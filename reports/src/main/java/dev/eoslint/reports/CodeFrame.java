@@ -111,9 +111,8 @@ final class CodeFrame {
     StringBuilder blanks = new StringBuilder();
     prefix
         .codePoints()
-        .forEach(
-            character ->
-                blanks.append(character == '\t' ? "\t" : " ".repeat(DisplayWidth.of(character))));
+        .forEach(character ->
+            blanks.append(character == '\t' ? "\t" : " ".repeat(DisplayWidth.of(character))));
     return blanks.toString();
   }
 

@@ -70,13 +70,10 @@ record DiagramLayout(boolean downward, Box bounds, List<Box> boxes, List<Arrow> 
     // An unused port would push the other one off center.
     graph
         .getChildren()
-        .forEach(
-            node ->
-                node.getPorts()
-                    .removeIf(
-                        port ->
-                            port.getIncomingEdges().isEmpty()
-                                && port.getOutgoingEdges().isEmpty()));
+        .forEach(node ->
+            node.getPorts()
+                .removeIf(port ->
+                    port.getIncomingEdges().isEmpty() && port.getOutgoingEdges().isEmpty()));
     new RecursiveGraphLayoutEngine().layout(graph, new NullElkProgressMonitor());
     makeRoomForBoundary(graph, direction == Direction.DOWN);
     return new DiagramLayout(

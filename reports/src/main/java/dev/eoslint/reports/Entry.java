@@ -89,11 +89,10 @@ record Entry(
     Map<Site, List<CoverageGap>> gaps =
         result.coverage().failingGaps().stream().collect(Collectors.groupingBy(CoverageGap::site));
     return incomplete(result)
-        .flatMap(
-            notice -> {
-              List<CoverageGap> here = gaps.getOrDefault(notice.site(), List.of());
-              return here.isEmpty() ? Stream.of(ofNotice(notice)) : here.stream().map(Entry::ofGap);
-            })
+        .flatMap(notice -> {
+          List<CoverageGap> here = gaps.getOrDefault(notice.site(), List.of());
+          return here.isEmpty() ? Stream.of(ofNotice(notice)) : here.stream().map(Entry::ofGap);
+        })
         .distinct()
         .toList();
   }
@@ -101,13 +100,12 @@ record Entry(
   /** Returns the baseline entries that fail the run. */
   static List<Entry> failingEntries(LintResult result) {
     return result.known().failingEntries().stream()
-        .map(
-            note ->
-                new Entry(
-                    note.site(),
-                    "stale-baseline-entry",
-                    note.message(),
-                    List.of("Fix: Prune the baseline, and commit the file.")))
+        .map(note ->
+            new Entry(
+                note.site(),
+                "stale-baseline-entry",
+                note.message(),
+                List.of("Fix: Prune the baseline, and commit the file.")))
         .toList();
   }
 

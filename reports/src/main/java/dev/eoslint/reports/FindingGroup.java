@@ -63,13 +63,9 @@ record FindingGroup(List<Finding> members) {
         ? Optional.empty()
         : sources
             .lineAt(finding.site())
-            .map(
-                line ->
-                    List.of(
-                        finding.rule(),
-                        finding.fix(),
-                        finding.fixDetails().snippet(),
-                        line.strip()));
+            .map(line ->
+                List.of(
+                    finding.rule(), finding.fix(), finding.fixDetails().snippet(), line.strip()));
   }
 
   /** Returns the question about a listener, if the members are calls that were not checked. */
@@ -176,11 +172,10 @@ record FindingGroup(List<Finding> members) {
   /** Returns what to do. */
   List<SharedFix> fixes() {
     return review()
-        .map(
-            review ->
-                review.fixes().stream()
-                    .map(fix -> new SharedFix(fix.text(), fix.snippet(), members))
-                    .toList())
+        .map(review ->
+            review.fixes().stream()
+                .map(fix -> new SharedFix(fix.text(), fix.snippet(), members))
+                .toList())
         .orElseGet(this::fixesOfMembers);
   }
 
@@ -196,10 +191,8 @@ record FindingGroup(List<Finding> members) {
                 Collectors.toList()))
         .values()
         .stream()
-        .map(
-            same ->
-                new SharedFix(
-                    same.get(0).fix(), same.get(0).fixDetails().snippet(), List.copyOf(same)))
+        .map(same ->
+            new SharedFix(same.get(0).fix(), same.get(0).fixDetails().snippet(), List.copyOf(same)))
         .toList();
   }
 

@@ -43,12 +43,11 @@ final class Fingerprints {
             result.suppressed().stream().map(SuppressedFinding::finding))
         .flatMap(finding -> finding.unfolded().stream())
         .sorted()
-        .forEach(
-            finding -> {
-              String identity = identity(finding, sources, result.summary());
-              int occurrence = occurrences.merge(identity, 1, Integer::sum);
-              all.fingerprints.put(finding, hash(identity + "\n" + occurrence));
-            });
+        .forEach(finding -> {
+          String identity = identity(finding, sources, result.summary());
+          int occurrence = occurrences.merge(identity, 1, Integer::sum);
+          all.fingerprints.put(finding, hash(identity + "\n" + occurrence));
+        });
     return all;
   }
 

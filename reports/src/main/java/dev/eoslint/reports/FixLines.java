@@ -65,10 +65,9 @@ public final class FixLines {
   /** Returns a sentence for each file that was left alone. */
   public List<String> failures() {
     return outcome.failures().entrySet().stream()
-        .map(
-            failure ->
-                Printable.oneLine(
-                    "'%s' was left as it is: %s.".formatted(failure.getKey(), failure.getValue())))
+        .map(failure ->
+            Printable.oneLine(
+                "'%s' was left as it is: %s.".formatted(failure.getKey(), failure.getValue())))
         .toList();
   }
 

@@ -155,10 +155,8 @@ final class MainGaps {
   private static boolean isCondition(CoverageGap gap, PipelineVerdict pipeline) {
     return gap.kind() == CoverageGap.Kind.UNDECIDED
         && pipeline.verdict().grounds().gaps().stream()
-            .anyMatch(
-                open ->
-                    open.kind() == Grounds.GapKind.UNKNOWN_CONDITION
-                        && open.site().equals(gap.site()));
+            .anyMatch(open ->
+                open.kind() == Grounds.GapKind.UNKNOWN_CONDITION && open.site().equals(gap.site()));
   }
 
   private Stream<PipelineVerdict> pipelinesOf(CoverageGap gap) {

@@ -84,14 +84,13 @@ final class MapMarkdownReport implements Report {
     String reads =
         pipeline.inputs().stream().map(topic -> code(topic.name())).collect(joining(", "));
     return MapRow.of(pipeline).stream()
-        .map(
-            row ->
-                List.of(
-                    code(MapRow.nameOf(pipeline)),
-                    reads,
-                    row.target().isEmpty() ? "" : code(row.target()) + row.systemSuffix(),
-                    "**" + row.guarantee().label() + "**",
-                    wordByWord(row.mechanism())));
+        .map(row ->
+            List.of(
+                code(MapRow.nameOf(pipeline)),
+                reads,
+                row.target().isEmpty() ? "" : code(row.target()) + row.systemSuffix(),
+                "**" + row.guarantee().label() + "**",
+                wordByWord(row.mechanism())));
   }
 
   private static List<String> row(Route route, GuaranteeMap map) {
@@ -156,19 +155,13 @@ final class MapMarkdownReport implements Report {
     for (PipelineVerdict pipeline : map.pipelines()) {
       texts
           .apply(pipeline)
-          .forEach(
-              text ->
-                  names.computeIfAbsent(text, key -> new TreeSet<>()).add(code(pipeline.name())));
+          .forEach(text ->
+              names.computeIfAbsent(text, key -> new TreeSet<>()).add(code(pipeline.name())));
     }
     String items =
         names.entrySet().stream()
-            .map(
-                it ->
-                    "- For "
-                        + String.join(", ", it.getValue())
-                        + ": "
-                        + wordByWord(it.getKey())
-                        + "\n")
+            .map(it ->
+                "- For " + String.join(", ", it.getValue()) + ": " + wordByWord(it.getKey()) + "\n")
             .collect(joining());
     return items.isEmpty() ? "" : "\n## " + title + "\n\n" + items;
   }
@@ -180,23 +173,21 @@ final class MapMarkdownReport implements Report {
                 result.coverage().allGaps().stream().map(MapMarkdownReport::asCommitted).toList())
             .stream()
             .sorted(Comparator.comparing(GapCause::kind).thenComparing(GapCause::remedy))
-            .map(
-                cause ->
-                    "- "
-                        + Wording.of(cause.kind())
-                        + ": "
-                        + wordByWord(cause.remedy())
-                        + "\n"
-                        + cause.gaps().stream()
-                            .map(
-                                gap ->
-                                    "  - "
-                                        + code(
-                                            JarPlaces.withoutVersion(
-                                                result.summary().fromHome(gap.site().file())))
-                                        + "\n")
-                            .distinct()
-                            .collect(joining()))
+            .map(cause ->
+                "- "
+                    + Wording.of(cause.kind())
+                    + ": "
+                    + wordByWord(cause.remedy())
+                    + "\n"
+                    + cause.gaps().stream()
+                        .map(gap ->
+                            "  - "
+                                + code(
+                                    JarPlaces.withoutVersion(
+                                        result.summary().fromHome(gap.site().file())))
+                                + "\n")
+                        .distinct()
+                        .collect(joining()))
             .collect(joining());
     return causes.isEmpty()
         ? ""

@@ -118,11 +118,10 @@ final class MapPageData {
   private List<String> checksOf(Finding finding) {
     Stream<MainCheck> ofItems =
         result.coverage().mainChecks().items().stream()
-            .filter(
-                item ->
-                    finding.rule().equals(MainCheckAccount.RULE)
-                        ? item.grounds().isEmpty() && item.site().equals(finding.site())
-                        : item.findings().contains(finding))
+            .filter(item ->
+                finding.rule().equals(MainCheckAccount.RULE)
+                    ? item.grounds().isEmpty() && item.site().equals(finding.site())
+                    : item.findings().contains(finding))
             .map(CheckedItem::check);
     return Stream.concat(MainCheck.of(finding.rule()).stream(), ofItems)
         .distinct()

@@ -22,23 +22,21 @@ record MapRow(String id, String target, String system, Guarantee guarantee, Stri
     List<MapRow> rows =
         Stream.concat(
                 pipeline.outputs().stream()
-                    .map(
-                        it ->
-                            new MapRow(
-                                it.id(),
-                                it.topic().name(),
-                                "",
-                                it.verdict().guarantee(),
-                                it.mechanism())),
+                    .map(it ->
+                        new MapRow(
+                            it.id(),
+                            it.topic().name(),
+                            "",
+                            it.verdict().guarantee(),
+                            it.mechanism())),
                 pipeline.effects().stream()
-                    .map(
-                        it ->
-                            new MapRow(
-                                it.id(),
-                                it.call(),
-                                it.system(),
-                                it.verdict().guarantee(),
-                                it.mechanism())))
+                    .map(it ->
+                        new MapRow(
+                            it.id(),
+                            it.call(),
+                            it.system(),
+                            it.verdict().guarantee(),
+                            it.mechanism())))
             .toList();
     Guarantee whole = pipeline.verdict().guarantee();
     if (rows.isEmpty()) {
@@ -48,10 +46,9 @@ record MapRow(String id, String target, String system, Guarantee guarantee, Stri
         whole == Guarantee.UNKNOWN
             ? rows.stream().noneMatch(row -> row.guarantee == whole)
             : Stream.of(Grounds.Harm.values())
-                .anyMatch(
-                    harm ->
-                        !whole.rulesOut(harm)
-                            && rows.stream().allMatch(row -> row.guarantee.rulesOut(harm)));
+                .anyMatch(harm ->
+                    !whole.rulesOut(harm)
+                        && rows.stream().allMatch(row -> row.guarantee.rulesOut(harm)));
     return hidesWeakness
         ? Stream.concat(
                 rows.stream(),

@@ -160,9 +160,8 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
               .collect(groupingBy(Grounds.Weakness::counterexample, LinkedHashMap::new, toList()));
       bySteps.values().forEach(alike -> blocks.add(failure(alike, pipeline, result)));
       pipeline.verdict().grounds().weaknesses().stream()
-          .filter(
-              weakness ->
-                  weakness.harm() == Grounds.Harm.LOSS && weakness.counterexample().isEmpty())
+          .filter(weakness ->
+              weakness.harm() == Grounds.Harm.LOSS && weakness.counterexample().isEmpty())
           .forEach(loss -> blocks.add(failure(List.of(loss), pipeline, result)));
     }
     return String.join("\n", blocks);

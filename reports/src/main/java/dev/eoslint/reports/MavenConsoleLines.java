@@ -175,14 +175,13 @@ public final class MavenConsoleLines {
   /** Returns the items of the main checks that were not checked or are set aside. */
   public List<String> mainCheckItems() {
     return new NamedItems(result)
-        .lines(
-            group ->
-                "%s %s (%s): %s"
-                    .formatted(
-                        position(group.site()),
-                        group.label(),
-                        group.checks(),
-                        group.text() + group.code()));
+        .lines(group ->
+            "%s %s (%s): %s"
+                .formatted(
+                    position(group.site()),
+                    group.label(),
+                    group.checks(),
+                    group.text() + group.code()));
   }
 
   /** Returns the line that counts the outcomes of each main check; empty without Kafka. */

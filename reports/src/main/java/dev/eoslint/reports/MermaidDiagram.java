@@ -64,10 +64,8 @@ final class MermaidDiagram {
     chart.text.append("  style kafka fill:none,stroke:#888,stroke-dasharray:6 4\n");
     nodes.stream()
         .filter(Node::ofPeer)
-        .forEach(
-            it ->
-                chart.text.append(
-                    "  style %s stroke-dasharray:3 3\n".formatted(chart.ids.get(it))));
+        .forEach(it ->
+            chart.text.append("  style %s stroke-dasharray:3 3\n".formatted(chart.ids.get(it))));
     nodes.stream()
         .flatMap(it -> it.guarantee().stream())
         .distinct()

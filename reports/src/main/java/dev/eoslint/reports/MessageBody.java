@@ -78,9 +78,8 @@ final class MessageBody {
     return Paragraph.always(
         group
             .review()
-            .map(
-                review ->
-                    review.lines().stream().map(line -> labeled("at", line)).collect(joining()))
+            .map(review ->
+                review.lines().stream().map(line -> labeled("at", line)).collect(joining()))
             .orElseGet(() -> group.cause().isPresent() ? table() : frameAndOthers()));
   }
 

@@ -47,31 +47,24 @@ record PageGap(String title, Entry entry, List<String> verdicts, FixDetails fixD
 
   private static Stream<PageGap> places(LintResult result) {
     return UncheckedPlace.of(result.coverage().mainChecks().unchecked()).stream()
-        .map(
-            place ->
-                new PageGap(
-                    place
-                        .fixDetails()
-                        .cause()
-                        .map(FixDetails.Cause::message)
-                        .orElseGet(place::unknown),
-                    new Entry(
-                        place.site(),
-                        MainCheckAccount.RULE,
-                        place.reason(),
-                        List.of("Fix: " + place.step()),
-                        Counterexample.NONE),
-                    List.of(),
-                    place.fixDetails()));
+        .map(place ->
+            new PageGap(
+                place.fixDetails().cause().map(FixDetails.Cause::message).orElseGet(place::unknown),
+                new Entry(
+                    place.site(),
+                    MainCheckAccount.RULE,
+                    place.reason(),
+                    List.of("Fix: " + place.step()),
+                    Counterexample.NONE),
+                List.of(),
+                place.fixDetails()));
   }
 
   private static Stream<PageGap> gaps(Stream<CoverageGap> gaps) {
     return GapCause.of(gaps.toList()).stream()
         .flatMap(cause -> cause.gaps().stream())
-        .map(
-            gap ->
-                new PageGap(
-                    titleOf(gap.kind()), Entry.ofGap(gap), gap.pipelines(), FixDetails.NONE));
+        .map(gap ->
+            new PageGap(titleOf(gap.kind()), Entry.ofGap(gap), gap.pipelines(), FixDetails.NONE));
   }
 
   private static String titleOf(CoverageGap.Kind kind) {

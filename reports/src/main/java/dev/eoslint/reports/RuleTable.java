@@ -100,9 +100,8 @@ public final class RuleTable {
             title,
             rule.fixable() ? "yes" : "");
     Optional<String> groups =
-        grouping.map(
-            catalogue ->
-                catalogue.namesFor(rule.name()).stream().skip(1).collect(Collectors.joining(",")));
+        grouping.map(catalogue ->
+            catalogue.namesFor(rule.name()).stream().skip(1).collect(Collectors.joining(",")));
     return Stream.concat(facts, groups.stream()).toList();
   }
 

@@ -39,11 +39,10 @@ record ShortPlaces(Site home, List<Site> all) {
         .collect(Collectors.groupingBy(Site::file, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
-        .flatMap(
-            same ->
-                Stream.concat(
-                    Stream.of(withFile(same.get(0))),
-                    same.stream().map(Site::startLine).distinct().skip(1).map(String::valueOf)))
+        .flatMap(same ->
+            Stream.concat(
+                Stream.of(withFile(same.get(0))),
+                same.stream().map(Site::startLine).distinct().skip(1).map(String::valueOf)))
         .collect(Collectors.joining(", "));
   }
 

@@ -33,25 +33,23 @@ record Why(
     List<Inspection> all = result.guarantees().inspections();
     List<Inspection> reaching =
         all.stream()
-            .map(
-                each ->
-                    new Inspection(
-                        each.pipeline(),
-                        each.code().stream().filter(asked).toList(),
-                        each.suspects().stream().filter(it -> asked.test(it.site())).toList(),
-                        each.deadBranches().stream()
-                            .filter(it -> placesOf(it).anyMatch(asked))
-                            .toList(),
-                        each.guesses().stream().filter(it -> asked.test(it.site())).toList(),
-                        each.settings(),
-                        List.of()))
-            .filter(
-                each ->
-                    !each.code().isEmpty()
-                        || !each.suspects().isEmpty()
-                        || !each.deadBranches().isEmpty()
-                        || each.settings().stream().map(DeployedSetting::site).anyMatch(asked)
-                        || each.pipeline().extent().stream().anyMatch(asked))
+            .map(each ->
+                new Inspection(
+                    each.pipeline(),
+                    each.code().stream().filter(asked).toList(),
+                    each.suspects().stream().filter(it -> asked.test(it.site())).toList(),
+                    each.deadBranches().stream()
+                        .filter(it -> placesOf(it).anyMatch(asked))
+                        .toList(),
+                    each.guesses().stream().filter(it -> asked.test(it.site())).toList(),
+                    each.settings(),
+                    List.of()))
+            .filter(each ->
+                !each.code().isEmpty()
+                    || !each.suspects().isEmpty()
+                    || !each.deadBranches().isEmpty()
+                    || each.settings().stream().map(DeployedSetting::site).anyMatch(asked)
+                    || each.pipeline().extent().stream().anyMatch(asked))
             .toList();
     return new Why(
         reaching,
@@ -60,10 +58,9 @@ record Why(
         result.coverage().gaps().stream().filter(gap -> asked.test(gap.site())).toList(),
         reaching.isEmpty() ? all.stream().map(Inspection::pipeline).toList() : List.of(),
         result.coverage().mainChecks().items().stream()
-            .filter(
-                item ->
-                    asked.test(item.site())
-                        || item.findings().stream().map(Finding::site).anyMatch(asked))
+            .filter(item ->
+                asked.test(item.site())
+                    || item.findings().stream().map(Finding::site).anyMatch(asked))
             .toList());
   }
 

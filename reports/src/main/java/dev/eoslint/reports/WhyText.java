@@ -43,12 +43,11 @@ record WhyText(Why why, String file, boolean oneLine) {
     lines.addAll(mainChecks());
     // A shared service often has the same explanation in each pipeline that calls it.
     grouped(why.pipelines().stream(), this::explanation)
-        .forEach(
-            (explanation, alike) -> {
-              lines.add("");
-              alike.forEach(each -> lines.add(heading(each.pipeline())));
-              lines.addAll(explanation);
-            });
+        .forEach((explanation, alike) -> {
+          lines.add("");
+          alike.forEach(each -> lines.add(heading(each.pipeline())));
+          lines.addAll(explanation);
+        });
     if (why.pipelines().isEmpty()) {
       lines.add("");
       lines.addAll(unreached());
@@ -98,11 +97,9 @@ record WhyText(Why why, String file, boolean oneLine) {
                   item.reason()));
       Stream.concat(
               item.grounds().stream()
-                  .flatMap(
-                      grounds ->
-                          labeled(
-                              "grounds", grounds.word() + ". Assumption: " + grounds.assumption())
-                              .stream()),
+                  .flatMap(grounds ->
+                      labeled("grounds", grounds.word() + ". Assumption: " + grounds.assumption())
+                          .stream()),
               labeled("fix", item.step()).stream())
           .forEach(line -> lines.add("  " + line));
       item.fixDetails()
@@ -135,11 +132,10 @@ record WhyText(Why why, String file, boolean oneLine) {
     grouped(
             pipeline.settings().stream().filter(each -> !each.environment().isEmpty()),
             DeployedSetting::setting)
-        .forEach(
-            (setting, values) -> {
-              lines.add("  %s in each environment:".formatted(setting.key()));
-              values.forEach(each -> lines.add("    " + valueIn(each)));
-            });
+        .forEach((setting, values) -> {
+          lines.add("  %s in each environment:".formatted(setting.key()));
+          values.forEach(each -> lines.add("    " + valueIn(each)));
+        });
     return lines;
   }
 
@@ -218,12 +214,11 @@ record WhyText(Why why, String file, boolean oneLine) {
   private List<String> reads(List<Suspect> suspects) {
     List<String> lines = new ArrayList<>();
     grouped(suspects.stream().filter(WhyText::isRead), Suspect::reason)
-        .forEach(
-            (reason, calls) -> {
-              lines.add("  " + reason.replaceFirst("\\.$", ":"));
-              grouped(calls.stream(), call -> place(call.site()))
-                  .forEach((place, here) -> lines.add("    " + place + ": " + names(here)));
-            });
+        .forEach((reason, calls) -> {
+          lines.add("  " + reason.replaceFirst("\\.$", ":"));
+          grouped(calls.stream(), call -> place(call.site()))
+              .forEach((place, here) -> lines.add("    " + place + ": " + names(here)));
+        });
     return lines;
   }
 
@@ -238,13 +233,12 @@ record WhyText(Why why, String file, boolean oneLine) {
     List<String> lines = new ArrayList<>();
     lines.add("  Guessed from names, unless the code shows otherwise:");
     grouped(guesses.stream(), UsedGuess::question)
-        .forEach(
-            (question, alike) ->
-                lines.add(
-                    alike.stream()
-                        .map(it -> "'%s' (%s)".formatted(it.name(), place(it.site())))
-                        .distinct()
-                        .collect(joining(", ", "    " + question + " Yes for ", "."))));
+        .forEach((question, alike) ->
+            lines.add(
+                alike.stream()
+                    .map(it -> "'%s' (%s)".formatted(it.name(), place(it.site())))
+                    .distinct()
+                    .collect(joining(", ", "    " + question + " Yes for ", "."))));
     return lines;
   }
 

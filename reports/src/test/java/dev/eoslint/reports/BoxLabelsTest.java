@@ -32,10 +32,9 @@ final class BoxLabelsTest {
         IntStream.range(0, files.length).mapToObj(i -> loop("loop-" + i, files[i])).toList();
     BoxLabels labels = new BoxLabels(loops);
     return loops.stream()
-        .map(
-            it ->
-                new Diagram.Node(
-                    Diagram.Kind.PIPELINE, it.id(), it.name(), "", Optional.empty(), "", false))
+        .map(it ->
+            new Diagram.Node(
+                Diagram.Kind.PIPELINE, it.id(), it.name(), "", Optional.empty(), "", false))
         .map(node -> labels.of(node).place())
         .toList();
   }

@@ -78,14 +78,14 @@ final class FixReportsTest {
         .isEqualTo(
             Written.parsed(
                 """
-        [{"description": {"text": "Set acks to all. Unsafe: It is slower."},
-          "artifactChanges": [{
-            "artifactLocation": {"uri": "producer.properties", "uriBaseId": "SRCROOT"},
-            "replacements": [{
-              "deletedRegion": {"startLine": 3, "startColumn": 6, "endLine": 3, "endColumn": 7},
-              "insertedContent": {"text": "all"}}]}],
-          "properties": {"safe": false}}]
-        """));
+                [{"description": {"text": "Set acks to all. Unsafe: It is slower."},
+                  "artifactChanges": [{
+                    "artifactLocation": {"uri": "producer.properties", "uriBaseId": "SRCROOT"},
+                    "replacements": [{
+                      "deletedRegion": {"startLine": 3, "startColumn": 6, "endLine": 3, "endColumn": 7},
+                      "insertedContent": {"text": "all"}}]}],
+                  "properties": {"safe": false}}]
+                """));
     assertThat(Written.schemaErrors("sarif-2.1.0.json", sarif)).isEmpty();
     assertThat(sarif.toString()).doesNotContain("hunter2");
   }
@@ -98,12 +98,12 @@ final class FixReportsTest {
         .isEqualTo(
             Written.parsed(
                 """
-        {"title": "Set acks to all", "safe": false, "risk": "It is slower.",
-         "edits": [{
-           "location": {"path": "producer.properties",
-                        "startLine": 3, "startColumn": 6, "endLine": 3, "endColumn": 7},
-           "replacement": "all"}]}
-        """));
+                {"title": "Set acks to all", "safe": false, "risk": "It is slower.",
+                 "edits": [{
+                   "location": {"path": "producer.properties",
+                                "startLine": 3, "startColumn": 6, "endLine": 3, "endColumn": 7},
+                   "replacement": "all"}]}
+                """));
     assertThat(Written.schemaErrors("eoslint-report-1.schema.json", json)).isEmpty();
   }
 

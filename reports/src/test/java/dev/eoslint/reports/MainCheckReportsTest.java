@@ -136,16 +136,15 @@ final class MainCheckReportsTest {
   @Test
   void itemCannotPassWithoutGrounds() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new CheckedItem(
-                    MainCheck.EFFECTS,
-                    line(1),
-                    Outcome.PASSED,
-                    "Nothing objects.",
-                    "",
-                    false,
-                    List.of()));
+        .isThrownBy(() ->
+            new CheckedItem(
+                MainCheck.EFFECTS,
+                line(1),
+                Outcome.PASSED,
+                "Nothing objects.",
+                "",
+                false,
+                List.of()));
   }
 
   @Test
@@ -189,18 +188,17 @@ final class MainCheckReportsTest {
     LintResult result =
         result(
             IntStream.rangeClosed(1, 6)
-                .mapToObj(
-                    number ->
-                        new CheckedItem(
-                            MainCheck.EFFECTS,
-                            line(number),
-                            Outcome.NOT_CHECKED,
-                            "Unknown.",
-                            "Add its jar.",
-                            false,
-                            List.of(),
-                            Optional.empty(),
-                            fixDetails))
+                .mapToObj(number ->
+                    new CheckedItem(
+                        MainCheck.EFFECTS,
+                        line(number),
+                        Outcome.NOT_CHECKED,
+                        "Unknown.",
+                        "Add its jar.",
+                        false,
+                        List.of(),
+                        Optional.empty(),
+                        fixDetails))
                 .toList());
     JsonNode json = Written.parsed(text(new JsonReport("1"), result));
 

@@ -86,11 +86,8 @@ final class MavenConsoleLinesTest {
   void noBreakTurnsTextIntoACommand() {
     assertThat(details("x".repeat(130) + " ::error::a", "b\n::error::c ##[d] \u001B"))
         .hasSize(5)
-        .allSatisfy(
-            line ->
-                assertThat(line.strip())
-                    .doesNotStartWith("::")
-                    .doesNotContain("\n", "##[", "\u001B"));
+        .allSatisfy(line ->
+            assertThat(line.strip()).doesNotStartWith("::").doesNotContain("\n", "##[", "\u001B"));
   }
 
   @Test

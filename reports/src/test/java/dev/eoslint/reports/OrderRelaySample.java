@@ -87,25 +87,25 @@ final class OrderRelaySample {
         List.of("consumer", "transactions"),
         TestResults.page(
             """
-        # pipeline-reads-uncommitted
+            # pipeline-reads-uncommitted
 
-        A consumer that feeds a transactional producer also reads records of aborted
-        transactions.
+            A consumer that feeds a transactional producer also reads records of aborted
+            transactions.
 
-        ## What it reports
+            ## What it reports
 
-        `isolation.level` that is *not* `read_committed`.
+            `isolation.level` that is *not* `read_committed`.
 
-        ## Example
+            ## Example
 
-        ```properties consumer.properties
-        isolation.level=read_uncommitted
-        ```
+            ```properties consumer.properties
+            isolation.level=read_uncommitted
+            ```
 
-        ## References
+            ## References
 
-        - [KIP-98](https://cwiki.apache.org/confluence/x/KIP-98)
-        """));
+            - [KIP-98](https://cwiki.apache.org/confluence/x/KIP-98)
+            """));
   }
 
   private static RuleDescription externalEffect() {

@@ -44,14 +44,13 @@ final class ReportFilesTest {
     Path target = Files.writeString(folder.resolve("report.json"), "old");
 
     assertThatExceptionOfType(ReportNotWritable.class)
-        .isThrownBy(
-            () ->
-                ReportFiles.write(
-                    target,
-                    out -> {
-                      out.write("half".getBytes(UTF_8));
-                      throw new IOException("No space left on device");
-                    }))
+        .isThrownBy(() ->
+            ReportFiles.write(
+                target,
+                out -> {
+                  out.write("half".getBytes(UTF_8));
+                  throw new IOException("No space left on device");
+                }))
         .withMessage(
             "The report '%s' cannot be written: No space left on device.".formatted(target));
     assertThat(target).hasContent("old");
@@ -63,13 +62,12 @@ final class ReportFilesTest {
     Path target = folder.resolve("report.json");
 
     assertThatIllegalStateException()
-        .isThrownBy(
-            () ->
-                ReportFiles.write(
-                    target,
-                    out -> {
-                      throw new IllegalStateException("bug");
-                    }));
+        .isThrownBy(() ->
+            ReportFiles.write(
+                target,
+                out -> {
+                  throw new IllegalStateException("bug");
+                }));
     assertThat(filesIn(folder)).isEmpty();
   }
 

@@ -209,11 +209,10 @@ final class SarifReportTest {
 
     assertThat(run(result).at("/results"))
         .hasSize(2)
-        .allSatisfy(
-            each ->
-                assertThat(each.at("/partialFingerprints").fieldNames())
-                    .toIterable()
-                    .containsExactly("eoslintFingerprint/v1"));
+        .allSatisfy(each ->
+            assertThat(each.at("/partialFingerprints").fieldNames())
+                .toIterable()
+                .containsExactly("eoslintFingerprint/v1"));
   }
 
   @Test

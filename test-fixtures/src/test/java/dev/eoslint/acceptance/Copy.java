@@ -112,11 +112,10 @@ final class Copy {
       insertions.stream()
           .filter(each -> each.file().equals(text.path()))
           .sorted(Comparator.comparingInt(Insertion::line))
-          .forEachOrdered(
-              each ->
-                  content.insert(
-                      text.offset(each.line(), 1) + content.length() - text.content().length(),
-                      each.text()));
+          .forEachOrdered(each ->
+              content.insert(
+                  text.offset(each.line(), 1) + content.length() - text.content().length(),
+                  each.text()));
       Files.writeString(root.resolve(text.path()), content);
     }
   }

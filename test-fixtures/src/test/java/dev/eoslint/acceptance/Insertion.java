@@ -17,10 +17,9 @@ record Insertion(String file, int line, String text) {
 
   static Optional<Insertion> suppressing(Finding finding, SourceText text) {
     return DeepStack.call(() -> SuppressionInsertion.of(finding, text))
-        .map(
-            it ->
-                new Insertion(
-                    text.path(), it.line(), it.beforeReason() + "accepted" + it.afterReason()));
+        .map(it ->
+            new Insertion(
+                text.path(), it.line(), it.beforeReason() + "accepted" + it.afterReason()));
   }
 
   /**
@@ -38,33 +37,28 @@ record Insertion(String file, int line, String text) {
             .flatMap(unit -> unit.findAll(Statement.class).stream())
             .filter(each -> each.getRange().orElseThrow().contains(start))
             .reduce((outer, inner) -> inner)
-            .filter(
-                each ->
-                    each.isTryStmt()
-                        || (each.isExpressionStmt()
-                            && each.asExpressionStmt().getExpression().isMethodCallExpr()))
-            .filter(
-                each ->
-                    each.getParentNode().orElseThrow() instanceof Statement parent
-                        && parent.isBlockStmt())
+            .filter(each ->
+                each.isTryStmt()
+                    || (each.isExpressionStmt()
+                        && each.asExpressionStmt().getExpression().isMethodCallExpr()))
+            .filter(each ->
+                each.getParentNode().orElseThrow() instanceof Statement parent
+                    && parent.isBlockStmt())
             .flatMap(Statement::getRange)
             .filter(range -> fillsItsLines(range, text))
-            .map(
-                range ->
-                    List.of(
-                        new Insertion(
-                            text.path(),
-                            range.begin.line,
-                            "if (Boolean.getBoolean(\"first\")) {\n"),
-                        new Insertion(
-                            text.path(),
-                            range.end.line + 1,
-                            "} else {\n"
-                                + text.content()
-                                    .substring(
-                                        text.offset(range.begin.line, 1),
-                                        text.offset(range.end.line + 1, 1))
-                                + "}\n")))
+            .map(range ->
+                List.of(
+                    new Insertion(
+                        text.path(), range.begin.line, "if (Boolean.getBoolean(\"first\")) {\n"),
+                    new Insertion(
+                        text.path(),
+                        range.end.line + 1,
+                        "} else {\n"
+                            + text.content()
+                                .substring(
+                                    text.offset(range.begin.line, 1),
+                                    text.offset(range.end.line + 1, 1))
+                            + "}\n")))
             .orElse(List.of());
   }
 

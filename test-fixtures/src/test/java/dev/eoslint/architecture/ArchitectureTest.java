@@ -373,10 +373,9 @@ final class ArchitectureTest {
     JavaClass rows = PRODUCT.get(table);
     assertThat(rows.getEnumConstants())
         .isNotEmpty()
-        .allMatch(
-            row ->
-                rows.getField(row.name()).getAccessesToSelf().stream()
-                    .anyMatch(use -> !use.getOriginOwner().equals(rows)));
+        .allMatch(row ->
+            rows.getField(row.name()).getAccessesToSelf().stream()
+                .anyMatch(use -> !use.getOriginOwner().equals(rows)));
   }
 
   @Test

@@ -71,10 +71,8 @@ final class NameResolutionTest {
   /** Returns the methods outside the exceptions that use a member of each set, also in a lambda. */
   private static List<String> methodsThatUse(Set<String> one, Set<String> other) {
     return ProductClasses.ALL.stream()
-        .filter(
-            type ->
-                EXCEPTIONS.stream()
-                    .noneMatch(exempt -> type.getName().startsWith(ANALYZER + exempt)))
+        .filter(type ->
+            EXCEPTIONS.stream().noneMatch(exempt -> type.getName().startsWith(ANALYZER + exempt)))
         .flatMap(type -> type.getCodeUnits().stream())
         .filter(method -> uses(method, one) && uses(method, other))
         .map(method -> method.getOwner().getSimpleName() + "." + method.getName())
@@ -84,12 +82,11 @@ final class NameResolutionTest {
 
   private static boolean uses(JavaCodeUnit method, Set<String> members) {
     return method.getAccessesFromSelf().stream()
-        .anyMatch(
-            use ->
-                use.getTargetOwner().getName().startsWith(ANALYZER)
-                    && members.contains(
-                        use.getTargetOwner().getName().replaceFirst(".*\\.", "")
-                            + "."
-                            + use.getName()));
+        .anyMatch(use ->
+            use.getTargetOwner().getName().startsWith(ANALYZER)
+                && members.contains(
+                    use.getTargetOwner().getName().replaceFirst(".*\\.", "")
+                        + "."
+                        + use.getName()));
   }
 }

@@ -108,14 +108,11 @@ final class PrivateCopiesTest {
   private static Stream<String> copiesIn(Map.Entry<String, String> file) {
     return HOMES.stream()
         .filter(home -> !Path.of(file.getKey()).endsWith(home.name() + ".java"))
-        .flatMap(
-            home ->
-                home.code()
-                    .matcher(file.getValue())
-                    .results()
-                    .map(
-                        copy ->
-                            "%s: %s belongs in %s"
-                                .formatted(file.getKey(), copy.group(), home.name())));
+        .flatMap(home ->
+            home.code()
+                .matcher(file.getValue())
+                .results()
+                .map(copy ->
+                    "%s: %s belongs in %s".formatted(file.getKey(), copy.group(), home.name())));
   }
 }

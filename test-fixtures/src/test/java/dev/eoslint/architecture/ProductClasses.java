@@ -29,10 +29,9 @@ public final class ProductClasses {
                 .map(module -> Path.of(module, "target/classes"))
                 .map(classes -> Location.of(classes.toAbsolutePath().normalize())),
             Locations.ofPackage("dev.eoslint").stream()
-                .filter(
-                    location ->
-                        Stream.concat(Layers.NAMES.stream(), Stream.of("rules"))
-                            .noneMatch(module -> location.contains("/eoslint-" + module + "-"))))
+                .filter(location ->
+                    Stream.concat(Layers.NAMES.stream(), Stream.of("rules"))
+                        .noneMatch(module -> location.contains("/eoslint-" + module + "-"))))
         .toList();
   }
 }

@@ -61,15 +61,11 @@ final class ProseConditions {
             .map(MatchResult::group)
             .collect(Collectors.joining());
     List<String> found = new ArrayList<>();
-    sources.forEach(
-        (file, text) ->
-            Stream.concat(
-                    ON_ACCESSOR.matcher(text).results(),
-                    ON_PHRASE
-                        .matcher(text)
-                        .results()
-                        .filter(test -> written.contains(test.group(1))))
-                .forEach(test -> found.add(file + ": " + test.group())));
+    sources.forEach((file, text) ->
+        Stream.concat(
+                ON_ACCESSOR.matcher(text).results(),
+                ON_PHRASE.matcher(text).results().filter(test -> written.contains(test.group(1))))
+            .forEach(test -> found.add(file + ": " + test.group())));
     return found;
   }
 

@@ -118,11 +118,10 @@ final class GuideExamplesTest {
 
     assertThat(lint().findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.site()).hasToString("chart/values.yaml:1:1");
-              assertThat(finding.why()).endsWith("This applies to the environment 'prod'.");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.site()).hasToString("chart/values.yaml:1:1");
+          assertThat(finding.why()).endsWith("This applies to the environment 'prod'.");
+        });
   }
 
   @Test

@@ -122,14 +122,13 @@ final class JavaApiTest {
         .flatMap(page -> page.codeBlocks().stream())
         .filter(block -> block.getInfo().startsWith("java"))
         .map(FencedCodeBlock::getLiteral)
-        .forEach(
-            code -> {
-              if (code.startsWith("import ")) {
-                files.add(code);
-              } else {
-                fragments.append("{\n").append(code).append(";\n}\n");
-              }
-            });
+        .forEach(code -> {
+          if (code.startsWith("import ")) {
+            files.add(code);
+          } else {
+            fragments.append("{\n").append(code).append(";\n}\n");
+          }
+        });
     files.add(FRAGMENTS.formatted(fragments));
     classes = folder;
     examples = CompiledExamples.of(files, folder);

@@ -45,11 +45,10 @@ final class ClosedProducerCuresTest {
     assertThat(project.defaultFindings())
         .filteredOn(finding -> finding.rule().equals(RULE))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.message()).doesNotContain("abortTransaction", "this abort");
-              assertThat(finding.fix()).contains("After closing the producer", "stop");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.message()).doesNotContain("abortTransaction", "this abort");
+          assertThat(finding.fix()).contains("After closing the producer", "stop");
+        });
 
     project.replace(RELAY, "producer.close();", "producer.close(); throw e;");
 

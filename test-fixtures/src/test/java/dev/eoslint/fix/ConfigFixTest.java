@@ -34,32 +34,32 @@ final class ConfigFixTest {
         arguments(
             YAML,
             """
-      spring:
-          kafka:
-              consumer:
-                  group-id: relay  # one per region
-      +            isolation-level: read_committed
+            spring:
+                kafka:
+                    consumer:
+                        group-id: relay  # one per region
+            +            isolation-level: read_committed
 
-              # the producer
-              producer:
-                  transaction-id-prefix: tx-${HOSTNAME}-
-      """),
+                    # the producer
+                    producer:
+                        transaction-id-prefix: tx-${HOSTNAME}-
+            """),
         arguments(
             YAML,
             """
-      spring:
-         kafka:
-            producer:
-               transaction-id-prefix: tx-${HOSTNAME}-
-            bootstrap-servers:
-            - a:9092
-            - b:9092
-      +      consumer:
-      +         isolation-level: read_committed
-      # the end of Kafka
-      server:
-         port: 80
-      """),
+            spring:
+               kafka:
+                  producer:
+                     transaction-id-prefix: tx-${HOSTNAME}-
+                  bootstrap-servers:
+                  - a:9092
+                  - b:9092
+            +      consumer:
+            +         isolation-level: read_committed
+            # the end of Kafka
+            server:
+               port: 80
+            """),
         arguments(
             YAML,
             "spring.kafka.consumer.group-id: relay\n+spring.kafka.consumer.isolation-level: read_committed\n"

@@ -39,23 +39,21 @@ record Cure(
     return mapsOf(
             new Load(LoadSettings.builder().setLabel(rule).build())
                 .loadFromString(Files.readString(file)))
-        .map(
-            cure ->
-                new Cure(
-                    rule,
-                    (String) cure.get("name"),
-                    (String) cure.get("fixture"),
-                    (String) cure.get(cure.containsKey("page") ? "page" : "advice"),
-                    cure.containsKey("page"),
-                    Boolean.TRUE.equals(cure.get("stays")),
-                    mapsOf(cure.get("edits"))
-                        .map(
-                            edit ->
-                                new Edit(
-                                    (String) edit.get("file"),
-                                    (String) edit.get("old"),
-                                    (String) edit.get("new")))
-                        .toList()))
+        .map(cure ->
+            new Cure(
+                rule,
+                (String) cure.get("name"),
+                (String) cure.get("fixture"),
+                (String) cure.get(cure.containsKey("page") ? "page" : "advice"),
+                cure.containsKey("page"),
+                Boolean.TRUE.equals(cure.get("stays")),
+                mapsOf(cure.get("edits"))
+                    .map(edit ->
+                        new Edit(
+                            (String) edit.get("file"),
+                            (String) edit.get("old"),
+                            (String) edit.get("new")))
+                    .toList()))
         .toList();
   }
 

@@ -46,13 +46,10 @@ final class CuresTest {
         failingIn(new UnchangedFixture(cure.original(), project.settings()).result());
     assertThat(before)
         .filteredOn(it -> it.rule().equals(cure.rule()))
-        .extracting(
-            it ->
-                cure.onPage()
-                    ? pageOf(it.rule())
-                    : it.fix()
-                        + " "
-                        + it.fixDetails().snippet().map(code -> code.text()).orElse(""))
+        .extracting(it ->
+            cure.onPage()
+                ? pageOf(it.rule())
+                : it.fix() + " " + it.fixDetails().snippet().map(code -> code.text()).orElse(""))
         .as("the advice before the edit")
         .anyMatch(advice -> advice.contains(cure.advice()));
     Set<String> others =

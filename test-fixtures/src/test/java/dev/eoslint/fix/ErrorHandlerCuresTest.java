@@ -191,24 +191,24 @@ final class ErrorHandlerCuresTest {
         "",
         FIELD
             + """
-        void write(String value) {
-          try {
-            producer.beginTransaction();
-            producer.send(new ProducerRecord<>("journal", value));
-            producer.commitTransaction();
-          } catch (ProducerFencedException e) {
-            producer.close();
-            producer = open();
-          }
-        }
-        public static void main(String[] args) {
-          Relay relay = new Relay();
-          var pool = java.util.concurrent.Executors.newFixedThreadPool(4);
-          for (String value : args) {
-            pool.submit(() -> relay.write(value));
-          }
-        }
-        """);
+            void write(String value) {
+              try {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("journal", value));
+                producer.commitTransaction();
+              } catch (ProducerFencedException e) {
+                producer.close();
+                producer = open();
+              }
+            }
+            public static void main(String[] args) {
+              Relay relay = new Relay();
+              var pool = java.util.concurrent.Executors.newFixedThreadPool(4);
+              for (String value : args) {
+                pool.submit(() -> relay.write(value));
+              }
+            }
+            """);
 
     assertThat(project.failing()).doesNotContain("transactional-id-shared-in-process");
   }
@@ -219,28 +219,28 @@ final class ErrorHandlerCuresTest {
         "",
         FIELD
             + """
-        void write(String value) {
-          try {
-            producer.beginTransaction();
-            if (value.isEmpty()) {
-              return;
+            void write(String value) {
+              try {
+                producer.beginTransaction();
+                if (value.isEmpty()) {
+                  return;
+                }
+                producer.send(new ProducerRecord<>("journal", value));
+                producer.commitTransaction();
+              } catch (ProducerFencedException e) {
+                producer.close();
+                producer = open();
+              }
             }
-            producer.send(new ProducerRecord<>("journal", value));
-            producer.commitTransaction();
-          } catch (ProducerFencedException e) {
-            producer.close();
-            producer = open();
-          }
-        }
-        public static void main(String[] args) {
-          Relay orders = new Relay();
-          Relay audit = new Relay();
-          for (String value : args) {
-            orders.write(value);
-            audit.write(value);
-          }
-        }
-        """);
+            public static void main(String[] args) {
+              Relay orders = new Relay();
+              Relay audit = new Relay();
+              for (String value : args) {
+                orders.write(value);
+                audit.write(value);
+              }
+            }
+            """);
 
     assertThat(project.failing()).contains("transaction-not-completed").doesNotContain(REUSED);
   }

@@ -29,31 +29,31 @@ final class FixSafetyTest {
 
   private static final String SHARED =
       """
-  static Properties shared() {
-    Properties base = new Properties();
-    base.put("bootstrap.servers", "kafka:9092");
-    base.put("enable.auto.commit", "true");
-    return base;
-  }
+      static Properties shared() {
+        Properties base = new Properties();
+        base.put("bootstrap.servers", "kafka:9092");
+        base.put("enable.auto.commit", "true");
+        return base;
+      }
 
-  public static void audit() {
-    Properties own = shared();
-    own.put("group.id", "audit");
-    var reader = new KafkaConsumer<String, String>(own);
-    reader.subscribe(List.of("logins"));
-    while (true) {
-      reader.poll(Duration.ofSeconds(1)).forEach(System.out::println);
-    }
-  }
-  """;
+      public static void audit() {
+        Properties own = shared();
+        own.put("group.id", "audit");
+        var reader = new KafkaConsumer<String, String>(own);
+        reader.subscribe(List.of("logins"));
+        while (true) {
+          reader.poll(Duration.ofSeconds(1)).forEach(System.out::println);
+        }
+      }
+      """;
 
   private static final String SECOND_LISTENER =
       """
-  @KafkaListener(topics = "refunds", groupId = "refunds")
-  void refund(String refund) {
-    template.send("credits", refund);
-  }
-  """;
+      @KafkaListener(topics = "refunds", groupId = "refunds")
+      void refund(String refund) {
+        template.send("credits", refund);
+      }
+      """;
 
   @Test
   void aValueInSharedSettingsIsChangedOnlyOnRequest() throws Exception {
@@ -128,19 +128,19 @@ final class FixSafetyTest {
         .relay(
             "",
             """
-      static KafkaConsumer<String, String> create() {
-        %s
-        return new KafkaConsumer<>(in);
-      }
+            static KafkaConsumer<String, String> create() {
+              %s
+              return new KafkaConsumer<>(in);
+            }
 
-      public static void audit() {
-        var reader = create();
-        reader.subscribe(List.of("logins"));
-        while (true) {
-          reader.poll(Duration.ofSeconds(1)).forEach(System.out::println);
-        }
-      }
-      """
+            public static void audit() {
+              var reader = create();
+              reader.subscribe(List.of("logins"));
+              while (true) {
+                reader.poll(Duration.ofSeconds(1)).forEach(System.out::println);
+              }
+            }
+            """
                 .formatted(COMPLETE.replace("false", "true")))
         .replace(RELAY, "new KafkaConsumer<String, String>(in)", "create()");
 
@@ -205,10 +205,10 @@ final class FixSafetyTest {
             PROPERTIES,
             PREFIX
                 + """
-     strict=true
-     spring.kafka.consumer.enable-auto-commit=${strict}
-     spring.kafka.producer.properties.enable.idempotence=${strict}
-     """);
+                strict=true
+                spring.kafka.consumer.enable-auto-commit=${strict}
+                spring.kafka.producer.properties.enable.idempotence=${strict}
+                """);
 
     assertThat(project.fixed(PROPERTIES))
         .contains("strict=true", "enable-auto-commit=false", "idempotence=${strict}");

@@ -215,7 +215,8 @@ final class IdFixTest {
     String settings =
         """
         mp.messaging.outgoing.out.connector=smallrye-kafka
-        mp.messaging.outgoing.out.transactional.id=tx""";
+        mp.messaging.outgoing.out.transactional.id=tx\
+        """;
     project
         .write(PROPERTIES, settings + "\n")
         .write(
@@ -254,13 +255,13 @@ final class IdFixTest {
 
   private static String deployment(String name) {
     return """
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: {name: NAME}
-        spec:
-          replicas: 2
-          template: {spec: {containers: [{name: NAME, image: acme/NAME}]}}
-        """
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: NAME}
+    spec:
+      replicas: 2
+      template: {spec: {containers: [{name: NAME, image: acme/NAME}]}}
+    """
         .replace("NAME", name);
   }
 }

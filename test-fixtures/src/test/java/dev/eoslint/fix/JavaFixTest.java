@@ -72,12 +72,12 @@ final class JavaFixTest {
     project.relay(
         WITHOUT_ISOLATION
             + """
-      if (args.length > 0) {
-        in.put("client.id", "a");
-      } else {
-        in.put("client.id", "b");
-      }
-      """);
+            if (args.length > 0) {
+              in.put("client.id", "a");
+            } else {
+              in.put("client.id", "b");
+            }
+            """);
 
     assertThat(project.fixed(RELAY))
         .contains("\"relay\");\n    in.put(\"isolation.level\", \"read_committed\");\n    if");

@@ -285,7 +285,8 @@ final class SpringSnippetsTest {
           var recoverer = new DeadLetterPublishingRecoverer(kafka);
           /* more */
           return new DefaultAfterRollbackProcessor<>(recoverer, new FixedBackOff(5_000, 12));
-        }""");
+        }\
+        """);
 
     insert(
         "more", processorOf(UNCOMMITTED).replace(OWN, "recoverer").replace("<template>", "kafka"));

@@ -46,7 +46,8 @@ final class InboxAdviceTest {
               <database writes>
             });
             <sends>
-            // If producers may publish an event twice, pass its own id in place of the record""");
+            // If producers may publish an event twice, pass its own id in place of the record\
+            """);
   }
 
   @ParameterizedTest

@@ -86,13 +86,12 @@ final class InboxAnalysisTest {
 
   private static Stream<Arguments> forEachForm(String... listeners) {
     return Stream.of(listeners)
-        .flatMap(
-            listener ->
-                Stream.of(
-                    Arguments.of(Inbox.BY_RECORD, true, listener),
-                    Arguments.of(Inbox.BY_EVENT, false, listener),
-                    Arguments.of(Inbox.RELEASED, true, listener),
-                    Arguments.of(Inbox.RELEASED, false, listener)));
+        .flatMap(listener ->
+            Stream.of(
+                Arguments.of(Inbox.BY_RECORD, true, listener),
+                Arguments.of(Inbox.BY_EVENT, false, listener),
+                Arguments.of(Inbox.RELEASED, true, listener),
+                Arguments.of(Inbox.RELEASED, false, listener)));
   }
 
   @ParameterizedTest
@@ -201,11 +200,11 @@ final class InboxAnalysisTest {
     String apart =
         listener.contains("apart")
             ? """
-              @Service class Apart { FIELDS
-                @Transactional(propagation = Propagation.REQUIRES_NEW) public void add(Order order) { ADD }
-              }
-              @Configuration class Managers { @Bean @Primary %s }
-              """
+            @Service class Apart { FIELDS
+              @Transactional(propagation = Propagation.REQUIRES_NEW) public void add(Order order) { ADD }
+            }
+            @Configuration class Managers { @Bean @Primary %s }
+            """
                 .formatted(
                     jpa
                         ? "org.springframework.orm.jpa.JpaTransactionManager transactionManager(EntityManagerFactory all) { return new org.springframework.orm.jpa.JpaTransactionManager(all); }"

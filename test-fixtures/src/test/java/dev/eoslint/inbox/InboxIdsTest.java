@@ -391,20 +391,18 @@ final class InboxIdsTest {
 
   private static Stream<Arguments> withIdOfEvent(String... work) {
     return Stream.of(work)
-        .flatMap(
-            each ->
-                Stream.of(Arguments.of(Inbox.BY_EVENT, each), Arguments.of(Inbox.RELEASED, each)));
+        .flatMap(each ->
+            Stream.of(Arguments.of(Inbox.BY_EVENT, each), Arguments.of(Inbox.RELEASED, each)));
   }
 
   private static Stream<Arguments> forEachForm(String... code) {
     return Stream.of(code)
-        .flatMap(
-            each ->
-                Stream.of(
-                    Arguments.of(Inbox.BY_RECORD, true, each),
-                    Arguments.of(Inbox.BY_EVENT, false, each),
-                    Arguments.of(Inbox.RELEASED, true, each),
-                    Arguments.of(Inbox.RELEASED, false, each)));
+        .flatMap(each ->
+            Stream.of(
+                Arguments.of(Inbox.BY_RECORD, true, each),
+                Arguments.of(Inbox.BY_EVENT, false, each),
+                Arguments.of(Inbox.RELEASED, true, each),
+                Arguments.of(Inbox.RELEASED, false, each)));
   }
 
   private List<Finding> failing(Inbox inbox, boolean jpa, String listener)

@@ -59,17 +59,14 @@ final class JsonOutcomeTest {
 
   static Stream<Arguments> services() {
     return Stream.of(Inbox.BY_RECORD, Inbox.RELEASED)
-        .flatMap(
-            inbox ->
-                Stream.of(1, 2, 5, 12)
-                    .flatMap(
-                        refusals ->
-                            Stream.of(
-                                Arguments.of(inbox, refusals, Json.JACKSON_2, RECORD, true, SENDS),
-                                Arguments.of(inbox, refusals, Json.JACKSON_3, BEAN, false, SENDS),
-                                Arguments.of(inbox, refusals, Json.GSON, RECORD, false, BRANCHES),
-                                Arguments.of(
-                                    inbox, refusals, Json.JACKSON_2, BEAN, true, BRANCHES))));
+        .flatMap(inbox ->
+            Stream.of(1, 2, 5, 12)
+                .flatMap(refusals ->
+                    Stream.of(
+                        Arguments.of(inbox, refusals, Json.JACKSON_2, RECORD, true, SENDS),
+                        Arguments.of(inbox, refusals, Json.JACKSON_3, BEAN, false, SENDS),
+                        Arguments.of(inbox, refusals, Json.GSON, RECORD, false, BRANCHES),
+                        Arguments.of(inbox, refusals, Json.JACKSON_2, BEAN, true, BRANCHES))));
   }
 
   @ParameterizedTest
@@ -103,19 +100,19 @@ final class JsonOutcomeTest {
 
   private static String till(int refusals, boolean transactional) {
     return """
-        @Service class Till { FIELDS
-          %s public Answer charge(Order order) {
-            Account account = accounts.findById(order.customer()).orElseThrow();
-            %s
-            account.setCredit(account.getCredit() - order.price());
-            accounts.save(account);
-            return Answer.of(true, null);
-          }
-        }
-        @Configuration class Managers {
-          @Bean @Primary org.springframework.orm.jpa.JpaTransactionManager transactionManager(EntityManagerFactory all) { return new org.springframework.orm.jpa.JpaTransactionManager(all); }
-        }
-        """
+    @Service class Till { FIELDS
+      %s public Answer charge(Order order) {
+        Account account = accounts.findById(order.customer()).orElseThrow();
+        %s
+        account.setCredit(account.getCredit() - order.price());
+        accounts.save(account);
+        return Answer.of(true, null);
+      }
+    }
+    @Configuration class Managers {
+      @Bean @Primary org.springframework.orm.jpa.JpaTransactionManager transactionManager(EntityManagerFactory all) { return new org.springframework.orm.jpa.JpaTransactionManager(all); }
+    }
+    """
         .formatted(
             transactional ? "@Transactional" : "",
             IntStream.rangeClosed(1, refusals)

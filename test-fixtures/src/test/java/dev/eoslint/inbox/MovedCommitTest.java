@@ -189,12 +189,10 @@ final class MovedCommitTest {
             wrapped(Inbox.RELEASED, "public synchronized void charge(Order order) { DEBIT }")
                 .failing())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.fix())
-                  .startsWith("Open and commit that transaction inside the lock");
-              assertThat(finding.fixDetails().place()).isEmpty();
-            });
+        .satisfies(finding -> {
+          assertThat(finding.fix()).startsWith("Open and commit that transaction inside the lock");
+          assertThat(finding.fixDetails().place()).isEmpty();
+        });
   }
 
   @Test
@@ -249,11 +247,10 @@ final class MovedCommitTest {
 
     assertThat(service.failing())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.fix()).contains("after the tenant is set");
-              assertThat(finding.fixDetails().snippet()).isEmpty();
-            });
+        .satisfies(finding -> {
+          assertThat(finding.fix()).contains("after the tenant is set");
+          assertThat(finding.fixDetails().snippet()).isEmpty();
+        });
   }
 
   private Billing wrapped(Inbox inbox, String method) throws Exception {

@@ -113,10 +113,9 @@ final class UndecidedWritesTest {
     assertThat(service.failing())
         .filteredOn(finding -> finding.why().contains("different outcome"))
         .singleElement()
-        .satisfies(
-            finding ->
-                assertThat(finding.fixDetails().place().orElseThrow().fix().orElseThrow().text())
-                    .contains("inbox.once()"));
+        .satisfies(finding ->
+            assertThat(finding.fixDetails().place().orElseThrow().fix().orElseThrow().text())
+                .contains("inbox.once()"));
   }
 
   @ParameterizedTest

@@ -92,10 +92,8 @@ final class LibraryLoopTest {
     LintResult result = lint("*", "void start(Handler handler) { Bus.run(handler); }");
 
     assertThat(result.coverage().gaps())
-        .anyMatch(
-            gap ->
-                gap.reason()
-                    .startsWith("'Handler.handle' could not be traced to an implementation"));
+        .anyMatch(gap ->
+            gap.reason().startsWith("'Handler.handle' could not be traced to an implementation"));
   }
 
   @Test

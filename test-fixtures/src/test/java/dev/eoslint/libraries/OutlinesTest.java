@@ -103,13 +103,11 @@ final class OutlinesTest {
 
     assertThat(effects(Outcome.lint(service("io.vendor.Sdk sdk;", "sdk.refund(order);"), jar)))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
-              assertThat(finding.message()).startsWith("HTTP request 'Sdk.refund' inside");
-              assertThat(finding.fix())
-                  .startsWith("Pass an idempotency key if the library takes one,");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
+          assertThat(finding.message()).startsWith("HTTP request 'Sdk.refund' inside");
+          assertThat(finding.fix()).startsWith("Pass an idempotency key if the library takes one,");
+        });
   }
 
   @ParameterizedTest

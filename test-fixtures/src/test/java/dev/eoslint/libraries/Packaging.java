@@ -43,10 +43,9 @@ final class Packaging {
     Path work = Files.createTempDirectory(Files.createDirectories(jar.getParent()), "build");
     Map<String, byte[]> sources = new TreeMap<>();
     Map<String, byte[]> entries = new TreeMap<>();
-    files.forEach(
-        (name, text) ->
-            (name.endsWith(".java") ? sources : entries)
-                .put(name, text.getBytes(StandardCharsets.UTF_8)));
+    files.forEach((name, text) ->
+        (name.endsWith(".java") ? sources : entries)
+            .put(name, text.getBytes(StandardCharsets.UTF_8)));
     for (Map.Entry<String, byte[]> source : sources.entrySet()) {
       Path file = work.resolve(source.getKey());
       Files.createDirectories(file.getParent());

@@ -57,14 +57,13 @@ record SplitProject(Map<String, String> application, Map<String, String> library
 
   private static SplitProject split(Map<String, String> files, Predicate<String> inLibrary) {
     SplitProject project = new SplitProject(new TreeMap<>(), new TreeMap<>());
-    files.forEach(
-        (path, text) -> {
-          if (!inLibrary.test(path)) {
-            project.application.put(path, text);
-          } else if (SOURCE_ROOT.matcher(path).lookingAt()) {
-            project.library.put(SOURCE_ROOT.matcher(path).replaceFirst(""), text);
-          }
-        });
+    files.forEach((path, text) -> {
+      if (!inLibrary.test(path)) {
+        project.application.put(path, text);
+      } else if (SOURCE_ROOT.matcher(path).lookingAt()) {
+        project.library.put(SOURCE_ROOT.matcher(path).replaceFirst(""), text);
+      }
+    });
     return project;
   }
 

@@ -41,8 +41,8 @@ final class StarterTest {
 
   private static String loggingHandler(String conditions) {
     return """
-        @Bean %s CommonErrorHandler failures() { return new CommonLoggingErrorHandler(); }
-        """
+    @Bean %s CommonErrorHandler failures() { return new CommonLoggingErrorHandler(); }
+    """
         .formatted(conditions);
   }
 
@@ -74,13 +74,12 @@ final class StarterTest {
 
     assertThat(result.findings())
         .filteredOn(each -> List.of(SKIPS, "hardcoded-transactional-id").contains(each.rule()))
-        .allSatisfy(
-            finding -> {
-              assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
-              assertThat(finding.related().get(0).site().file())
-                  .isEqualTo("events-1.0.jar!/platform/events/Setup.java");
-              assertThat(result.fixes().of(finding)).isEmpty();
-            })
+        .allSatisfy(finding -> {
+          assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
+          assertThat(finding.related().get(0).site().file())
+              .isEqualTo("events-1.0.jar!/platform/events/Setup.java");
+          assertThat(result.fixes().of(finding)).isEmpty();
+        })
         .map(finding -> finding.site().startLine() + " " + finding.rule())
         .containsExactly("6 " + SKIPS, "7 hardcoded-transactional-id");
   }
@@ -282,15 +281,15 @@ final class StarterTest {
         "package platform.events;\n"
             + Service.IMPORTS
             + """
-        public abstract class Base {
-          protected abstract String prefix();
-          @Bean public ProducerFactory<Object, Object> producers(KafkaProperties properties) {
-            var factory = new DefaultKafkaProducerFactory<Object, Object>(properties.buildProducerProperties());
-            factory.setTransactionIdPrefix(this.prefix());
-            return factory;
-          }
-        }
-        """);
+            public abstract class Base {
+              protected abstract String prefix();
+              @Bean public ProducerFactory<Object, Object> producers(KafkaProperties properties) {
+                var factory = new DefaultKafkaProducerFactory<Object, Object>(properties.buildProducerProperties());
+                factory.setTransactionIdPrefix(this.prefix());
+                return factory;
+              }
+            }
+            """);
     service.starting(
         "@SpringBootApplication",
         "@Configuration static class Own extends platform.events.Base { protected String prefix() { return \"orders-\"; } }");
@@ -323,13 +322,13 @@ final class StarterTest {
     starter.put(
         "platform/events/Halting.java",
         """
-      package platform.events;
-      %s@AutoConfiguration public class Halting {
-        @Bean @ConditionalOnMissingBean CommonErrorHandler halting() {
-          return new org.springframework.kafka.listener.CommonContainerStoppingErrorHandler();
+        package platform.events;
+        %s@AutoConfiguration public class Halting {
+          @Bean @ConditionalOnMissingBean CommonErrorHandler halting() {
+            return new org.springframework.kafka.listener.CommonContainerStoppingErrorHandler();
+          }
         }
-      }
-      """
+        """
             .formatted(Service.IMPORTS));
     service.listening("", "kafka.send(\"invoices\", order).join();");
 
@@ -411,12 +410,11 @@ final class StarterTest {
     assertThat(Outcome.lint(project, settings, Outcome.with(jar)).findings())
         .filteredOn(finding -> finding.rule().equals("transactional-topic-read-uncommitted"))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
-              assertThat(finding.fix()).startsWith("Ask its owners");
-              assertThat(finding.related())
-                  .anyMatch(place -> place.label().equals("the send, in events-1.0.jar"));
-            });
+        .satisfies(finding -> {
+          assertThat(finding.site().file()).isEqualTo(Service.LISTENER);
+          assertThat(finding.fix()).startsWith("Ask its owners");
+          assertThat(finding.related())
+              .anyMatch(place -> place.label().equals("the send, in events-1.0.jar"));
+        });
   }
 }

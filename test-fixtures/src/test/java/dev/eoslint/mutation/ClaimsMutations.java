@@ -92,7 +92,8 @@ final class ClaimsMutations {
                       new TopicPartition(claim.topic(), claim.partition()),
                       new OffsetAndMetadata(claim.offset()));
                 }
-                return offsets;"""));
+                return offsets;\
+            """));
   }
 
   private static Mutation abortAfterLateCommit() {

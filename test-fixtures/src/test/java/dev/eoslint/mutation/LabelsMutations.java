@@ -122,7 +122,8 @@ final class LabelsMutations {
                         } catch (IllegalArgumentException undrawn) {
                           LOG.warn("There is no label for {}", shipment.key(), undrawn);
                           continue;
-                        }""")));
+                        }\
+                """)));
   }
 
   /** All threads write with the producer of the first of them. */
@@ -146,7 +147,8 @@ final class LabelsMutations {
             """
             KafkaProducer<String, String> producer = KafkaClients.producer("labels", 0);
                 producer.initTransactions();
-                for (int number = 0;"""),
+                for (int number = 0;\
+            """),
         Edit.replace(WORKERS, "new LabelWorker(number)", "new LabelWorker(number, producer)"),
         Edit.replace(
             WORKERS, "Executors.newFixedThreadPool(count)", "Executors.newCachedThreadPool()"));

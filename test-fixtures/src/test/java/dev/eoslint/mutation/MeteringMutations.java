@@ -94,13 +94,14 @@ final class MeteringMutations {
                 TARIFF_SETTINGS,
                 "  @Override\n  protected void addTo",
                 """
-                  @Override
-                  protected String transactionalId() {
-                    return "tariffs-" + UUID.randomUUID();
-                  }
+                @Override
+                protected String transactionalId() {
+                  return "tariffs-" + UUID.randomUUID();
+                }
 
-                  @Override
-                  protected void addTo""")),
+                @Override
+                protected void addTo\
+                """)),
         new Mutation(
             "go on when a reading cannot be converted",
             "error-swallowed-in-transaction",
@@ -114,7 +115,8 @@ final class MeteringMutations {
                           producer.send(conversion.convert(record));
                         } catch (IllegalStateException unconverted) {
                           LOG.warn("Record {} is left out", record.offset(), unconverted);
-                        }""")),
+                        }\
+                """)),
         new Mutation(
             "count the batch in the transaction with another producer",
             "foreign-producer-in-transaction",
@@ -131,13 +133,15 @@ final class MeteringMutations {
                       new KafkaProducer<>(
                           Map.of("bootstrap.servers", System.getenv("KAFKA_BOOTSTRAP_SERVERS")),
                           new StringSerializer(),
-                          new StringSerializer());"""),
+                          new StringSerializer());\
+                """),
             Edit.replace(
                 RUNNER,
                 "      Commits.commit(producer);",
                 """
-                      counts.send(new ProducerRecord<>("metering.batches", topic, "" + batch.count()));
-                      Commits.commit(producer);""")),
+                counts.send(new ProducerRecord<>("metering.batches", topic, "" + batch.count()));
+                Commits.commit(producer);\
+                """)),
         new Mutation(
             "send after the commit",
             "send-outside-transaction",

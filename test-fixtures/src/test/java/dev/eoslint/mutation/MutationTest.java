@@ -105,12 +105,8 @@ final class MutationTest {
   void mutationsOfAnApplicationHaveDifferentNames() {
     assertThat(Catalogue.all())
         .isNotEmpty()
-        .allSatisfy(
-            (application, mutations) ->
-                assertThat(mutations)
-                    .extracting(Mutation::name)
-                    .isNotEmpty()
-                    .doesNotHaveDuplicates());
+        .allSatisfy((application, mutations) ->
+            assertThat(mutations).extracting(Mutation::name).isNotEmpty().doesNotHaveDuplicates());
   }
 
   @Test
@@ -125,11 +121,10 @@ final class MutationTest {
   void knownMissesAreMutations() {
     assertThat(
             Catalogue.all().entrySet().stream()
-                .flatMap(
-                    entry ->
-                        entry.getValue().stream()
-                            .flatMap(
-                                mutation -> KnownMisses.reason(entry.getKey(), mutation).stream())))
+                .flatMap(entry ->
+                    entry.getValue().stream()
+                        .flatMap(
+                            mutation -> KnownMisses.reason(entry.getKey(), mutation).stream())))
         .hasSize(KnownMisses.count());
   }
 
@@ -144,13 +139,11 @@ final class MutationTest {
 
   private DynamicTest test(String application, Mutation mutation) {
     return KnownMisses.reason(application, mutation)
-        .map(
-            reason ->
-                DynamicTest.dynamicTest(
-                    mutation.name() + " (known miss)", () -> assertMissed(application, mutation)))
-        .orElseGet(
-            () ->
-                DynamicTest.dynamicTest(mutation.name(), () -> assertFound(application, mutation)));
+        .map(reason ->
+            DynamicTest.dynamicTest(
+                mutation.name() + " (known miss)", () -> assertMissed(application, mutation)))
+        .orElseGet(() ->
+            DynamicTest.dynamicTest(mutation.name(), () -> assertFound(application, mutation)));
   }
 
   private void assertSilent(String application) {
@@ -178,9 +171,8 @@ final class MutationTest {
         .anyMatch(finding -> mutated.isFoundBy(finding, mutation));
     boolean warns =
         result.findings().stream()
-            .anyMatch(
-                finding ->
-                    mutated.isFoundBy(finding, mutation) && finding.severity() != Severity.INFO);
+            .anyMatch(finding ->
+                mutated.isFoundBy(finding, mutation) && finding.severity() != Severity.INFO);
     assertThat(warns)
         .as("'%s: %s' is a warning or error", application, mutation.name())
         .isNotEqualTo(ONLY_INFOS.contains(application + ": " + mutation.name()));
@@ -207,11 +199,9 @@ final class MutationTest {
     List<Site> places =
         result.findings().stream()
             .filter(finding -> finding.rule().equals(mutation.rule()))
-            .flatMap(
-                finding ->
-                    Stream.concat(
-                        Stream.of(finding.site()),
-                        finding.related().stream().map(RelatedSite::site)))
+            .flatMap(finding ->
+                Stream.concat(
+                    Stream.of(finding.site()), finding.related().stream().map(RelatedSite::site)))
             .toList();
     assertThat(all)
         .filteredOn(pipeline -> places.isEmpty() || places.stream().anyMatch(pipeline::covers))

@@ -116,7 +116,8 @@ final class OrdersMutations {
                 } catch (TimeoutException late) {
                       producer.abortTransaction();
                       rewind();
-                    } catch (KafkaException | IOException failure) {""")),
+                    } catch (KafkaException | IOException failure) {\
+                """)),
         Mistakes.removeIdempotencyKey(STOCK, "external-effect-in-transaction", "http.send("),
         Mistakes.removeIdempotencyKey(GATEWAY, "external-effect-in-transaction", "provider")
             .named("remove the idempotency key of the payment"),

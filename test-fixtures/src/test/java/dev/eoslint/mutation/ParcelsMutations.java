@@ -62,13 +62,14 @@ final class ParcelsMutations {
                 PRODUCERS,
                 "    @Bean(KAFKA_TRANSACTIONS)",
                 """
-                    @Bean
-                    KafkaTemplate<String, String> largeRecords(ProducerFactory<String, String> producerFactory) {
-                        return new KafkaTemplate<>(
-                                producerFactory, Map.of(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, 5_000_000));
-                    }
+                @Bean
+                KafkaTemplate<String, String> largeRecords(ProducerFactory<String, String> producerFactory) {
+                    return new KafkaTemplate<>(
+                            producerFactory, Map.of(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, 5_000_000));
+                }
 
-                    @Bean(KAFKA_TRANSACTIONS)""")),
+                @Bean(KAFKA_TRANSACTIONS)\
+                """)),
         new Mutation(
             "route what is not committed",
             "pipeline-reads-uncommitted",
@@ -131,15 +132,17 @@ final class ParcelsMutations {
                 HANDOVERS,
                 "    Handovers(KafkaTemplate<String, String> kafka) {",
                 """
-                    private final JdbcTemplate database;
+                private final JdbcTemplate database;
 
-                    Handovers(KafkaTemplate<String, String> kafka, JdbcTemplate database) {
-                        this.database = database;"""),
+                Handovers(KafkaTemplate<String, String> kafka, JdbcTemplate database) {
+                    this.database = database;\
+                """),
             Edit.replace(
                 HANDOVERS,
                 "            kafka.send(",
                 """
-                            database.update("UPDATE courier SET load = load + 1 WHERE name = ?", courier);
-                            kafka.send(""")));
+                database.update("UPDATE courier SET load = load + 1 WHERE name = ?", courier);
+                kafka.send(\
+                """)));
   }
 }

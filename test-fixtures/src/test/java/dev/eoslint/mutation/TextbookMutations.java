@@ -33,10 +33,11 @@ final class TextbookMutations {
                 GAUGES,
                 "          alarms.commitTransaction();",
                 """
-                          alarms.commitTransaction();
-                          } catch (KafkaException failure) {
-                            LOG.warn("This batch failed", failure);
-                          }""")),
+                alarms.commitTransaction();
+                } catch (KafkaException failure) {
+                  LOG.warn("This batch failed", failure);
+                }\
+                """)),
         Mistakes.removeInit(GAUGES),
         Mistakes.initBeforeEachTransaction(GAUGES),
         Mistakes.beginTwice(GAUGES),
@@ -141,7 +142,8 @@ final class TextbookMutations {
             ENRICHER,
             """
             LOG.warn("Starting again from the last commit", abortable);
-                    producer.abortTransaction();"""),
+                    producer.abortTransaction();\
+            """),
         new Mutation(
             "remove only the handler of a fenced producer",
             "abort-on-fatal-error",
@@ -222,11 +224,12 @@ final class TextbookMutations {
                 ENRICHER,
                 "          producer.send(new ProducerRecord<>(OUTPUT, record.key(), transform(record)));",
                 """
-                          try {
-                            producer.send(new ProducerRecord<>(OUTPUT, record.key(), transform(record)));
-                          } catch (RuntimeException untransformed) {
-                            LOG.warn("Record {} is left out", record.offset(), untransformed);
-                          }""")),
+                try {
+                  producer.send(new ProducerRecord<>(OUTPUT, record.key(), transform(record)));
+                } catch (RuntimeException untransformed) {
+                  LOG.warn("Record {} is left out", record.offset(), untransformed);
+                }\
+                """)),
         new Mutation(
             "ask a service in the transaction",
             "external-effect-in-transaction",
@@ -244,25 +247,27 @@ final class TextbookMutations {
                 ENRICHER,
                 "          producer.send(",
                 """
-                          bill(record.key());
-                          producer.send("""),
+                bill(record.key());
+                producer.send(\
+                """),
             Edit.replace(
                 ENRICHER,
                 "  private void close() {",
                 """
-                  private void bill(String device) {
-                    HttpRequest request =
-                        HttpRequest.newBuilder(URI.create("https://billing.lumenworks.example/usage"))
-                            .POST(HttpRequest.BodyPublishers.ofString(device))
-                            .build();
-                    try {
-                      http.send(request, HttpResponse.BodyHandlers.discarding());
-                    } catch (java.io.IOException | InterruptedException failure) {
-                      throw new IllegalStateException("There is no bill for " + device, failure);
-                    }
+                private void bill(String device) {
+                  HttpRequest request =
+                      HttpRequest.newBuilder(URI.create("https://billing.lumenworks.example/usage"))
+                          .POST(HttpRequest.BodyPublishers.ofString(device))
+                          .build();
+                  try {
+                    http.send(request, HttpResponse.BodyHandlers.discarding());
+                  } catch (java.io.IOException | InterruptedException failure) {
+                    throw new IllegalStateException("There is no bill for " + device, failure);
                   }
+                }
 
-                  private void close() {""")));
+                private void close() {\
+                """)));
   }
 
   static List<Mutation> modeFlag() {
@@ -293,11 +298,12 @@ final class TextbookMutations {
                 INDEXER,
                 "          index(batch);",
                 """
-                          try {
-                            index(batch);
-                          } catch (KafkaException failure) {
-                            System.err.println("A batch was not indexed: " + failure);
-                          }""")));
+                try {
+                  index(batch);
+                } catch (KafkaException failure) {
+                  System.err.println("A batch was not indexed: " + failure);
+                }\
+                """)));
   }
 
   static List<Mutation> offsetsFromPosition() {
@@ -335,7 +341,8 @@ final class TextbookMutations {
                 } catch (TimeoutException late) {
                       volumes.abortTransaction();
                       return false;
-                    } catch (KafkaException failure) {""")),
+                    } catch (KafkaException failure) {\
+                """)),
         new Mutation(
             "make the transactional id constant",
             "hardcoded-transactional-id",

@@ -164,6 +164,7 @@ final class TicketingMutations {
                                         } catch (IllegalArgumentException unpaid) {
                                             log.warn("{} is not refunded", cancellation.key(), unpaid);
                                         }
-                                    });""")));
+                                    });\
+                """)));
   }
 }

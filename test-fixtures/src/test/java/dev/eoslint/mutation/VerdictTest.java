@@ -59,9 +59,8 @@ final class VerdictTest {
 
   private Stream<DynamicTest> tests(String project, List<Variant> variants) {
     return variants.stream()
-        .map(
-            variant ->
-                DynamicTest.dynamicTest(variant.name(), () -> assertVerdict(project, variant)));
+        .map(variant ->
+            DynamicTest.dynamicTest(variant.name(), () -> assertVerdict(project, variant)));
   }
 
   private void assertVerdict(String project, Variant variant) throws IOException {

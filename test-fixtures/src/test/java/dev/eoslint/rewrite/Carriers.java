@@ -19,12 +19,13 @@ final class Carriers {
                                 input.name(), target.codeWith(input, "stepCarrier.content()")))
                     .declare(
                         """
-                    private record Carrier(%1$s content, int version) {}
-                    private static final class CarrierMapper {
-                      static Carrier toCarrier(%1$s source) {
-                        return new Carrier(source, 1);
-                      }
-                    }"""
+                        private record Carrier(%1$s content, int version) {}
+                        private static final class CarrierMapper {
+                          static Carrier toCarrier(%1$s source) {
+                            return new Carrier(source, 1);
+                          }
+                        }\
+                        """
                             .formatted(input.type().orElseThrow()))),
         Rewrite.withInput(
             "record patterns",
@@ -33,13 +34,14 @@ final class Carriers {
                 target
                     .becomes(
                         """
-                switch (commandOf(%s)) {
-                  case SkipStep(String stepReason) when stepReason.isEmpty() -> STEP_LOG.debug("Skipped");
-                  case RunStep(%s stepInput) -> {
-                    %s
-                  }
-                  case SkipStep skipStep -> STEP_LOG.debug(skipStep.reason());
-                }"""
+                        switch (commandOf(%s)) {
+                          case SkipStep(String stepReason) when stepReason.isEmpty() -> STEP_LOG.debug("Skipped");
+                          case RunStep(%s stepInput) -> {
+                            %s
+                          }
+                          case SkipStep skipStep -> STEP_LOG.debug(skipStep.reason());
+                        }\
+                        """
                             .formatted(
                                 input.name(),
                                 input.type().orElseThrow(),
@@ -56,13 +58,14 @@ final class Carriers {
                 target
                     .becomes(
                         """
-                StepCommand stepCommand = new RunStep(%s);
-                switch (stepCommand) {
-                  case SkipStep skipStep -> STEP_LOG.debug("Skipped");
-                  case RunStep runStep -> {
-                    %s
-                  }
-                }"""
+                        StepCommand stepCommand = new RunStep(%s);
+                        switch (stepCommand) {
+                          case SkipStep skipStep -> STEP_LOG.debug("Skipped");
+                          case RunStep runStep -> {
+                            %s
+                          }
+                        }\
+                        """
                             .formatted(input.name(), target.codeWith(input, "runStep.content()")))
                     .withLogger()
                     .declare(commands(input))));
@@ -72,7 +75,8 @@ final class Carriers {
     return """
     private sealed interface StepCommand permits RunStep, SkipStep {}
     private record RunStep(%s content) implements StepCommand {}
-    private record SkipStep(String reason) implements StepCommand {}"""
+    private record SkipStep(String reason) implements StepCommand {}\
+    """
         .formatted(input.type().orElseThrow());
   }
 }

@@ -112,19 +112,18 @@ final class Change {
       String code =
           QUALIFIED
               .matcher(splice.code())
-              .replaceAll(
-                  type -> {
-                    String line = "import " + type.group() + ";";
-                    if (type.group(1) == null) {
-                      return Matcher.quoteReplacement(type.group());
-                    } else if (source.text().contains(line)) {
-                      return type.group(1);
-                    } else if (fixture.mentions("\\b" + type.group(1) + "\\b")) {
-                      return type.group();
-                    }
-                    imports.add("\n" + line);
-                    return type.group(1);
-                  });
+              .replaceAll(type -> {
+                String line = "import " + type.group() + ";";
+                if (type.group(1) == null) {
+                  return Matcher.quoteReplacement(type.group());
+                } else if (source.text().contains(line)) {
+                  return type.group(1);
+                } else if (fixture.mentions("\\b" + type.group(1) + "\\b")) {
+                  return type.group();
+                }
+                imports.add("\n" + line);
+                return type.group(1);
+              });
       text.replace(splice.start(), splice.end(), code);
     }
     int header = source.unit().getPackageDeclaration().map(source::end).orElse(0);

@@ -47,35 +47,29 @@ final class Collaborators {
     return fixture.mentions("@Async|@Qualifier|@Primary|@Conditional|@Profile|@ComponentScan")
         ? Stream.empty()
         : fixture.sources().stream()
-            .flatMap(
-                user ->
-                    user.unit().findAll(FieldDeclaration.class).stream()
-                        .flatMap(
-                            field ->
-                                fixture.sources().stream()
-                                    .flatMap(
-                                        bean ->
-                                            injection(user, field.getVariable(0), bean).stream())));
+            .flatMap(user ->
+                user.unit().findAll(FieldDeclaration.class).stream()
+                    .flatMap(field ->
+                        fixture.sources().stream()
+                            .flatMap(
+                                bean -> injection(user, field.getVariable(0), bean).stream())));
   }
 
   private static Optional<Injection> injection(
       JavaFile user, VariableDeclarator field, JavaFile bean) {
     return bean.unit()
         .getClassByName(field.getTypeAsString())
-        .filter(
-            type ->
-                isBean(type)
-                    && type.getImplementedTypes().isEmpty()
-                    && type.getExtendedTypes().isEmpty())
-        .filter(
-            type ->
-                Syntax.around(field, ClassOrInterfaceDeclaration.class)
-                    .filter(Collaborators::isBean)
-                    .isPresent())
-        .filter(
-            type ->
-                user.unit().getPackageDeclaration().equals(bean.unit().getPackageDeclaration())
-                    && field.getInitializer().isEmpty())
+        .filter(type ->
+            isBean(type)
+                && type.getImplementedTypes().isEmpty()
+                && type.getExtendedTypes().isEmpty())
+        .filter(type ->
+            Syntax.around(field, ClassOrInterfaceDeclaration.class)
+                .filter(Collaborators::isBean)
+                .isPresent())
+        .filter(type ->
+            user.unit().getPackageDeclaration().equals(bean.unit().getPackageDeclaration())
+                && field.getInitializer().isEmpty())
         .map(type -> new Injection(user, field, bean, type))
         .filter(Injection::usesOnlyPublicMethods);
   }
@@ -92,13 +86,12 @@ final class Collaborators {
           && methods().stream().noneMatch(MethodDeclaration::isGeneric)
           && Syntax.uses(field.getNameAsString(), user.unit()).stream()
               .map(use -> use.getParentNode().orElseThrow())
-              .allMatch(
-                  parent ->
-                      parent instanceof AssignExpr
-                          || (parent instanceof MethodCallExpr call
-                              && calls().contains(call)
-                              && methods().stream()
-                                  .anyMatch(method -> method.getName().equals(call.getName()))));
+              .allMatch(parent ->
+                  parent instanceof AssignExpr
+                      || (parent instanceof MethodCallExpr call
+                          && calls().contains(call)
+                          && methods().stream()
+                              .anyMatch(method -> method.getName().equals(call.getName()))));
     }
 
     private Change byInterface() {
@@ -134,16 +127,17 @@ final class Collaborators {
               "LoggedPort",
               """
 
-          @org.springframework.context.annotation.Primary
-          @org.springframework.stereotype.Component
-          class LoggedPort implements Port {
-            private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger("port");
-            private final %1$s delegate;
-            LoggedPort(%1$s delegate) {
-              this.delegate = delegate;
-            }
-            %2$s
-          }"""
+              @org.springframework.context.annotation.Primary
+              @org.springframework.stereotype.Component
+              class LoggedPort implements Port {
+                private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger("port");
+                private final %1$s delegate;
+                LoggedPort(%1$s delegate) {
+                  this.delegate = delegate;
+                }
+                %2$s
+              }\
+              """
                   .formatted(
                       type.getName(),
                       methods().stream()
@@ -167,15 +161,12 @@ final class Collaborators {
     /** Returns another bean of the interface, each of whose methods runs {@code statement}. */
     private String rival(String name, String statement) {
       return methods().stream()
-          .map(
-              method ->
-                  "public %s {\n%s\n%s}\n"
-                      .formatted(
-                          signature(method),
-                          statement,
-                          method.getType().isVoidType()
-                              ? ""
-                              : "return vendor.Routes.getDefault();\n"))
+          .map(method ->
+              "public %s {\n%s\n%s}\n"
+                  .formatted(
+                      signature(method),
+                      statement,
+                      method.getType().isVoidType() ? "" : "return vendor.Routes.getDefault();\n"))
           .collect(
               Collectors.joining(
                   "",

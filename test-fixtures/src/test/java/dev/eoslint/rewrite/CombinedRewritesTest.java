@@ -54,11 +54,10 @@ final class CombinedRewritesTest {
             .run(1, IntStream.of(0, 2, 4, 6));
 
     assertThat(trials)
-        .anySatisfy(
-            trial -> {
-              assertThat(trial.gained()).contains("error init-transactions-missing");
-              assertThat(trial.rewrites()).containsExactly("drop the init");
-              assertThat(trial.copy()).isNotEmptyDirectory();
-            });
+        .anySatisfy(trial -> {
+          assertThat(trial.gained()).contains("error init-transactions-missing");
+          assertThat(trial.rewrites()).containsExactly("drop the init");
+          assertThat(trial.copy()).isNotEmptyDirectory();
+        });
   }
 }

@@ -164,11 +164,10 @@ final class CombinedTrials {
     return Stream.concat(
             result.findings().stream()
                 .flatMap(finding -> finding.unfolded().stream())
-                .filter(
-                    finding ->
-                        finding.severity() != Severity.INFO
-                            || FOUR_CHECKS.contains(finding.rule())
-                            || PROTOCOL.contains(finding.rule()))
+                .filter(finding ->
+                    finding.severity() != Severity.INFO
+                        || FOUR_CHECKS.contains(finding.rule())
+                        || PROTOCOL.contains(finding.rule()))
                 .map(finding -> finding.severity().word() + " " + finding.rule()),
             result.incomplete() ? Stream.of("incomplete") : Stream.empty())
         .toList();

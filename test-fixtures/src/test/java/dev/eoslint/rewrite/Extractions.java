@@ -45,12 +45,10 @@ final class Extractions {
     String type = Syntax.isString(value) ? "String" : "var";
     return isArgument && hasOwnType
         ? Syntax.startedBy(value)
-            .map(
-                statement ->
-                    new Change(file, value)
-                        .replace(value, "argument")
-                        .before(
-                            statement, "%s argument = %s;\n".formatted(type, file.source(value))))
+            .map(statement ->
+                new Change(file, value)
+                    .replace(value, "argument")
+                    .before(statement, "%s argument = %s;\n".formatted(type, file.source(value))))
         : Optional.empty();
   }
 
@@ -62,16 +60,15 @@ final class Extractions {
     }
     return Optional.of(new Target(fixture, file, method, value, Local.of(value, method)))
         .filter(Target::canBeMethod)
-        .map(
-            target ->
-                target
-                    .becomes("text" + target.arguments())
-                    .declare(
-                        "%s %s {\nreturn %s;\n}"
-                            .formatted(
-                                target.modifiers(),
-                                target.signature("String", "text"),
-                                target.code())));
+        .map(target ->
+            target
+                .becomes("text" + target.arguments())
+                .declare(
+                    "%s %s {\nreturn %s;\n}"
+                        .formatted(
+                            target.modifiers(),
+                            target.signature("String", "text"),
+                            target.code())));
   }
 
   /** Moves a statement and the calls after it, such as the puts of a map, into one method. */
@@ -80,10 +77,9 @@ final class Extractions {
         Stream.concat(
                 Stream.of(first),
                 Syntax.after((Statement) first.statement()).stream()
-                    .takeWhile(
-                        next ->
-                            next instanceof ExpressionStmt simple
-                                && simple.getExpression().isMethodCallExpr())
+                    .takeWhile(next ->
+                        next instanceof ExpressionStmt simple
+                            && simple.getExpression().isMethodCallExpr())
                     .map(first::narrowedTo))
             .takeWhile(Target::canBeMethod)
             .toList();

@@ -48,24 +48,21 @@ record Fixture(String name, Map<Path, String> texts, List<JavaFile> sources) {
     sources.forEach(file -> parsed.put(file.path(), file));
     change
         .texts(this)
-        .forEach(
-            (path, text) -> {
-              all.put(path, text);
-              parsed.put(
-                  path,
-                  JavaFile.parse(path, text)
-                      .orElseThrow(() -> new AssertionError("Does not parse:\n" + text)));
-            });
+        .forEach((path, text) -> {
+          all.put(path, text);
+          parsed.put(
+              path,
+              JavaFile.parse(path, text)
+                  .orElseThrow(() -> new AssertionError("Does not parse:\n" + text)));
+        });
     return new Fixture(name, all, List.copyOf(parsed.values()));
   }
 
   /** Returns what {@code places} finds at each node of a kind. */
   <N extends Node, T> Stream<T> find(Class<N> kind, BiFunction<JavaFile, N, Optional<T>> places) {
     return sources.stream()
-        .flatMap(
-            file ->
-                file.unit().findAll(kind).stream()
-                    .flatMap(node -> places.apply(file, node).stream()));
+        .flatMap(file ->
+            file.unit().findAll(kind).stream().flatMap(node -> places.apply(file, node).stream()));
   }
 
   /** Returns whether the code or the settings contain a match of {@code regex}. */

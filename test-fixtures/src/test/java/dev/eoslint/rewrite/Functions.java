@@ -28,10 +28,11 @@ final class Functions {
             (target, input) ->
                 target.becomes(
                     """
-                java.util.function.Consumer<%s> nextStep = stepInput -> {
-                  %s
-                };
-                nextStep.accept(%s);"""
+                    java.util.function.Consumer<%s> nextStep = stepInput -> {
+                      %s
+                    };
+                    nextStep.accept(%s);\
+                    """
                         .formatted(
                             input.type().orElseThrow(),
                             target.codeWith(input, "stepInput"),
@@ -55,14 +56,15 @@ final class Functions {
                     .withLogger()
                     .declare(
                         """
-                    private interface NextStep {
-                      void perform()%1$s;
-                    }
-                    private static void measured(NextStep step)%1$s {
-                      long start = System.nanoTime();
-                      step.perform();
-                      STEP_LOG.debug("Took {} ns", System.nanoTime() - start);
-                    }"""
+                        private interface NextStep {
+                          void perform()%1$s;
+                        }
+                        private static void measured(NextStep step)%1$s {
+                          long start = System.nanoTime();
+                          step.perform();
+                          STEP_LOG.debug("Took {} ns", System.nanoTime() - start);
+                        }\
+                        """
                             .formatted(target.throwsClause()))),
         new Rewrite(
             "loop to forEach",
@@ -74,28 +76,24 @@ final class Functions {
     return Optional.of(target.statement())
         .filter(ForEachStmt.class::isInstance)
         .map(ForEachStmt.class::cast)
-        .filter(
-            loop ->
-                loop.getBody().isBlockStmt()
-                    && (loop.getIterable().isNameExpr() || loop.getIterable().isMethodCallExpr()))
-        .filter(
-            loop ->
-                target.canBeLambda()
-                    && !loop.getIterable().toString().matches(".*\\.(split|values|toArray)\\(.*"))
-        .filter(
-            loop ->
-                !target
-                    .fixture()
-                    .mentions(
-                        Pattern.quote(loop.getVariableDeclarator().getTypeAsString())
-                            + "(\\[]|\\.\\.\\.)"))
-        .map(
-            loop ->
-                target.becomes(
-                    "%s.forEach(%s -> %s);"
-                        .formatted(
-                            loop.getIterable(),
-                            loop.getVariableDeclarator().getName(),
-                            target.file().source(loop.getBody()))));
+        .filter(loop ->
+            loop.getBody().isBlockStmt()
+                && (loop.getIterable().isNameExpr() || loop.getIterable().isMethodCallExpr()))
+        .filter(loop ->
+            target.canBeLambda()
+                && !loop.getIterable().toString().matches(".*\\.(split|values|toArray)\\(.*"))
+        .filter(loop ->
+            !target
+                .fixture()
+                .mentions(
+                    Pattern.quote(loop.getVariableDeclarator().getTypeAsString())
+                        + "(\\[]|\\.\\.\\.)"))
+        .map(loop ->
+            target.becomes(
+                "%s.forEach(%s -> %s);"
+                    .formatted(
+                        loop.getIterable(),
+                        loop.getVariableDeclarator().getName(),
+                        target.file().source(loop.getBody()))));
   }
 }

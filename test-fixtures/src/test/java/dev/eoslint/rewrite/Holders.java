@@ -53,10 +53,8 @@ final class Holders {
             fixture ->
                 deferrable(fixture)
                     .filter(any -> fixture.methods("obtain").findAny().isEmpty())
-                    .filter(
-                        each ->
-                            each.whole() instanceof FieldDeclaration
-                                && each.initializer().isPresent())
+                    .filter(each ->
+                        each.whole() instanceof FieldDeclaration && each.initializer().isPresent())
                     .map(Holders::lazyGetter)),
         new Rewrite(
             "plain supplier",
@@ -131,15 +129,11 @@ final class Holders {
         value.findAll(NameExpr.class).stream()
             .map(NameExpr::getNameAsString)
             .filter(name -> Character.isLowerCase(name.charAt(0)))
-            .allMatch(
-                name ->
-                    !Syntax.assigns(member.findCompilationUnit().orElseThrow(), name)
-                        && Syntax.uses(name, member).stream()
-                            .noneMatch(
-                                use ->
-                                    use.getBegin()
-                                        .orElseThrow()
-                                        .isAfter(value.getEnd().orElseThrow())));
+            .allMatch(name ->
+                !Syntax.assigns(member.findCompilationUnit().orElseThrow(), name)
+                    && Syntax.uses(name, member).stream()
+                        .noneMatch(use ->
+                            use.getBegin().orElseThrow().isAfter(value.getEnd().orElseThrow())));
     return inputsStay
         && (value.isObjectCreationExpr() || value.isMethodCallExpr() || Syntax.isString(value))
         && onlyBuilds(value, fixture, new TreeSet<>());
@@ -150,36 +144,33 @@ final class Holders {
         code.findAll(ObjectCreationExpr.class).stream()
             .map(creation -> creation.getType().getNameAsString())
             .filter(seen::add)
-            .flatMap(
-                type ->
-                    fixture.<ClassOrInterfaceDeclaration, Node>find(
-                        ClassOrInterfaceDeclaration.class,
-                        (file, each) ->
-                            each.getNameAsString().equals(type)
-                                ? Optional.of(each)
-                                : Optional.empty()));
+            .flatMap(type ->
+                fixture.<ClassOrInterfaceDeclaration, Node>find(
+                    ClassOrInterfaceDeclaration.class,
+                    (file, each) ->
+                        each.getNameAsString().equals(type)
+                            ? Optional.of(each)
+                            : Optional.empty()));
     return constructors.allMatch(type -> onlyBuilds(type, fixture, seen))
         && code.findAll(ObjectCreationExpr.class).stream()
             .noneMatch(
                 creation -> creation.getType().getNameAsString().matches("File\\w+|Date|Socket"))
         && code.findAll(MethodCallExpr.class).stream()
-            .allMatch(
-                call -> {
-                  String name = call.getNameAsString();
-                  return call.getScope().isPresent()
-                      ? name.matches(
-                              "of|ofEntries|entry|getenv|getProperty|newHttpClient|create|getName")
-                          || (name.matches("put|putAll|setProperty")
-                              && seen.stream().anyMatch(each -> each.endsWith("()")))
-                      : fixture.methods(name).findAny().isPresent()
-                          && (!seen.add(name + "()")
-                              || fixture
-                                  .methods(name)
-                                  .allMatch(
-                                      method ->
-                                          method.getThrownExceptions().isEmpty()
-                                              && onlyBuilds(method, fixture, seen)));
-                });
+            .allMatch(call -> {
+              String name = call.getNameAsString();
+              return call.getScope().isPresent()
+                  ? name.matches(
+                          "of|ofEntries|entry|getenv|getProperty|newHttpClient|create|getName")
+                      || (name.matches("put|putAll|setProperty")
+                          && seen.stream().anyMatch(each -> each.endsWith("()")))
+                  : fixture.methods(name).findAny().isPresent()
+                      && (!seen.add(name + "()")
+                          || fixture
+                              .methods(name)
+                              .allMatch(method ->
+                                  method.getThrownExceptions().isEmpty()
+                                      && onlyBuilds(method, fixture, seen)));
+            });
   }
 
   private static Change lazyGetter(Variable field) {
@@ -196,7 +187,8 @@ final class Holders {
                     %3$s = %4$s;
                   }
                   return %3$s;
-                }"""
+                }\
+                """
                     .formatted(
                         modifiers,
                         field.file().source(field.type()),

@@ -22,13 +22,14 @@ final class Indirections {
                     .withLogger()
                     .declare(
                         """
-                    private record LoggedStep(NextStep delegate) implements NextStep {
-                      @Override
-                      public %s {
-                        STEP_LOG.debug("Starting");
-                        delegate.perform%s;
-                      }
-                    }"""
+                        private record LoggedStep(NextStep delegate) implements NextStep {
+                          @Override
+                          public %s {
+                            STEP_LOG.debug("Starting");
+                            delegate.perform%s;
+                          }
+                        }\
+                        """
                             .formatted(target.signature("perform"), target.arguments()))),
         Rewrite.of(
             "strategy map",
@@ -72,7 +73,8 @@ final class Indirections {
               public %3$s {
                 runStep%4$s;
               }
-            }"""
+            }\
+            """
                 .formatted(
                     target.modifiers(), field, target.signature("perform"), target.arguments()));
   }

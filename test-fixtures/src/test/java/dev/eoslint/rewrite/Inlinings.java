@@ -42,22 +42,18 @@ final class Inlinings {
     Statement next = Syntax.after((Statement) local.whole()).get(0);
     return local
         .initializer()
-        .filter(
-            value ->
-                value.isStringLiteralExpr()
-                    || ((value.isMethodCallExpr()
-                            || value.isObjectCreationExpr()
-                            || Syntax.isString(value))
-                        && Syntax.startedBy(use)
-                            .filter(each -> Syntax.isSame(each, next))
-                            .isPresent()
-                        && !(Syntax.parent(use) instanceof TryStmt)))
-        .map(
-            value ->
-                local
-                    .change()
-                    .replace(local.whole(), "")
-                    .replace(use, operand(local.file().source(value), value, use)));
+        .filter(value ->
+            value.isStringLiteralExpr()
+                || ((value.isMethodCallExpr()
+                        || value.isObjectCreationExpr()
+                        || Syntax.isString(value))
+                    && Syntax.startedBy(use).filter(each -> Syntax.isSame(each, next)).isPresent()
+                    && !(Syntax.parent(use) instanceof TryStmt)))
+        .map(value ->
+            local
+                .change()
+                .replace(local.whole(), "")
+                .replace(use, operand(local.file().source(value), value, use)));
   }
 
   private static String operand(String code, Expression value, Node place) {
@@ -94,9 +90,8 @@ final class Inlinings {
         .filter(caller -> Syntax.isSame(Syntax.parent(caller), Syntax.parent(method)))
         .filter(caller -> returnsOnlyAtItsEnd(method) && !hidesField(caller, method))
         .flatMap(caller -> Syntax.startedBy(call))
-        .filter(
-            statement ->
-                method.getType().isVoidType() == (Syntax.parent(call) instanceof ExpressionStmt))
+        .filter(statement ->
+            method.getType().isVoidType() == (Syntax.parent(call) instanceof ExpressionStmt))
         .map(statement -> inlined(file, method, call, statement));
   }
 

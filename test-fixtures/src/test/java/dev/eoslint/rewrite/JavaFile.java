@@ -47,9 +47,8 @@ record JavaFile(Path path, String text, CompilationUnit unit) {
     int origin = start(node);
     parts.stream()
         .sorted(Comparator.<Node>comparingInt(this::start).reversed())
-        .forEach(
-            part ->
-                code.replace(start(part) - origin, end(part) - origin, replacement.apply(part)));
+        .forEach(part ->
+            code.replace(start(part) - origin, end(part) - origin, replacement.apply(part)));
     return code.toString();
   }
 

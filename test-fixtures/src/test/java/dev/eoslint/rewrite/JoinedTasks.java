@@ -37,17 +37,18 @@ final class JoinedTasks {
             target ->
                 target.becomes(
                     """
-                var stepTask = java.util.concurrent.CompletableFuture.runAsync(() -> {
-                  %s
-                });
-                try {
-                  stepTask.join();
-                } catch (java.util.concurrent.CompletionException stepFailure) {
-                  if (stepFailure.getCause() instanceof RuntimeException stepCause) {
-                    throw stepCause;
-                  }
-                  throw stepFailure;
-                }"""
+                    var stepTask = java.util.concurrent.CompletableFuture.runAsync(() -> {
+                      %s
+                    });
+                    try {
+                      stepTask.join();
+                    } catch (java.util.concurrent.CompletionException stepFailure) {
+                      if (stepFailure.getCause() instanceof RuntimeException stepCause) {
+                        throw stepCause;
+                      }
+                      throw stepFailure;
+                    }\
+                    """
                         .formatted(target.code()))));
   }
 

@@ -128,11 +128,10 @@ final class MapForms {
     String values = settings.each("%2$s", " ");
     boolean captures =
         Syntax.member(settings.first()).stream()
-            .anyMatch(
-                member ->
-                    Syntax.declared(member)
-                        .map(SimpleName::asString)
-                        .anyMatch(name -> values.contains(name) && Syntax.assigns(member, name)));
+            .anyMatch(member ->
+                Syntax.declared(member)
+                    .map(SimpleName::asString)
+                    .anyMatch(name -> values.contains(name) && Syntax.assigns(member, name)));
     if (captures
         || Pattern.compile("\\bthis\\b|(?<!\\.)\\b(get\\w*|size|values|toString)\\(")
             .matcher(values)
@@ -144,11 +143,10 @@ final class MapForms {
         settings
             .creation()
             .map(creation -> created(settings, creation, settings.file().source(creation) + body))
-            .orElseGet(
-                () ->
-                    settings.from(
-                        "new java.util.HashMap<String, %s>()%s"
-                            .formatted(settings.valueType(), body))));
+            .orElseGet(() ->
+                settings.from(
+                    "new java.util.HashMap<String, %s>()%s"
+                        .formatted(settings.valueType(), body))));
   }
 
   /** {@code new Properties(other)} makes defaults, which are no entries, so it is left out. */
@@ -173,10 +171,9 @@ final class MapForms {
     return settings.filledBy(
         map ->
             settings.entries().stream()
-                .map(
-                    entry ->
-                        (entry.isString() ? "strings1.setProperty" : map + ".put")
-                            + "(%s, %s);".formatted(entry.key(), entry.value()))
+                .map(entry ->
+                    (entry.isString() ? "strings1.setProperty" : map + ".put")
+                        + "(%s, %s);".formatted(entry.key(), entry.value()))
                 .collect(
                     Collectors.joining(
                         "\n",
@@ -203,21 +200,22 @@ final class MapForms {
                 """
                 java.util.Map<Setting1, %s> chosen1 = new java.util.EnumMap<>(Setting1.class);
                 %s
-                chosen1.forEach((setting1, value1) -> %s.put(setting1.key, value1));"""
+                chosen1.forEach((setting1, value1) -> %s.put(setting1.key, value1));\
+                """
                     .formatted(settings.valueType(), puts, map),
             "translated")
-        .map(
-            change ->
-                change.declare(
-                    """
-                    private enum Setting1 {
-                      %s;
-                      final String key;
-                      Setting1(String key) {
-                        this.key = key;
-                      }
-                    }"""
-                        .formatted(constants)));
+        .map(change ->
+            change.declare(
+                """
+                private enum Setting1 {
+                  %s;
+                  final String key;
+                  Setting1(String key) {
+                    this.key = key;
+                  }
+                }\
+                """
+                    .formatted(constants)));
   }
 
   private static Optional<Change> strippedPrefix(Settings settings) {
@@ -231,7 +229,8 @@ final class MapForms {
               if (entry3.getKey().startsWith("client.")) {
                 %3$s.put(entry3.getKey().substring("client.".length()), entry3.getValue());
               }
-            }"""
+            }\
+            """
                 .formatted(
                     settings.valueType(),
                     settings.each("prefixed1.put(\"client.\" + %s, %s);", "\n"),

@@ -19,16 +19,14 @@ final class Names {
             "namesake in a closed scope",
             fixture ->
                 Target.in(fixture)
-                    .flatMap(
-                        target ->
-                            fieldsIn(target)
-                                .map(
-                                    field ->
-                                        target.becomes(
-                                            "{\nString "
-                                                + field
-                                                + " = \"namesake\";\n}\n"
-                                                + target.code())))),
+                    .flatMap(target ->
+                        fieldsIn(target)
+                            .map(field ->
+                                target.becomes(
+                                    "{\nString "
+                                        + field
+                                        + " = \"namesake\";\n}\n"
+                                        + target.code())))),
         new Rewrite("static import", fixture -> Target.in(fixture).flatMap(Names::importedTexts)));
   }
 
@@ -43,13 +41,12 @@ final class Names {
     return target.file().unit().findAll(FieldDeclaration.class).stream()
         .flatMap(field -> field.getVariables().stream())
         .map(VariableDeclarator::getNameAsString)
-        .filter(
-            name ->
-                !taken.contains(name)
-                    && target
-                        .statement()
-                        .findFirst(NameExpr.class, use -> use.getNameAsString().equals(name))
-                        .isPresent())
+        .filter(name ->
+            !taken.contains(name)
+                && target
+                    .statement()
+                    .findFirst(NameExpr.class, use -> use.getNameAsString().equals(name))
+                    .isPresent())
         .distinct();
   }
 
@@ -60,21 +57,19 @@ final class Names {
   private static Stream<Change> importedTexts(Target target) {
     JavaFile file = target.file();
     return file.unit().getPackageDeclaration().stream()
-        .flatMap(
-            home ->
-                target.statement().findAll(MethodCallExpr.class).stream()
-                    .flatMap(call -> call.getArguments().getLast().stream())
-                    .filter(StringLiteralExpr.class::isInstance)
-                    .map(
-                        text ->
-                            new Change(file, text)
-                                .replace(text, "sharedText()")
-                                .importStatic(home.getName() + ".SharedTexts.sharedText")
-                                .insert(
-                                    file,
-                                    file.text().length(),
-                                    "final class SharedTexts {\nstatic String sharedText() {\nreturn "
-                                        + file.source(text)
-                                        + ";\n}\n}")));
+        .flatMap(home ->
+            target.statement().findAll(MethodCallExpr.class).stream()
+                .flatMap(call -> call.getArguments().getLast().stream())
+                .filter(StringLiteralExpr.class::isInstance)
+                .map(text ->
+                    new Change(file, text)
+                        .replace(text, "sharedText()")
+                        .importStatic(home.getName() + ".SharedTexts.sharedText")
+                        .insert(
+                            file,
+                            file.text().length(),
+                            "final class SharedTexts {\nstatic String sharedText() {\nreturn "
+                                + file.source(text)
+                                + ";\n}\n}")));
   }
 }

@@ -41,30 +41,24 @@ final class Providers {
   private static Stream<Change> fields(Fixture fixture, String type, String call) {
     return Variable.fields(fixture)
         .filter(Providers::isBean)
-        .flatMap(
-            field -> {
-              if (((FieldDeclaration) field.whole()).isAnnotationPresent("Autowired")) {
-                return field.writes().isEmpty()
-                    ? Stream.of(field.wrapped(type, call))
-                    : Stream.empty();
-              }
-              return injected(fixture)
-                  .filter(parameter -> parameter.file().path().equals(field.file().path()))
-                  .filter(
-                      parameter ->
-                          parameter.uses().size() == 1 && parameter.type().equals(field.type()))
-                  .filter(
-                      parameter ->
-                          field
-                              .onlyValue()
-                              .filter(value -> Syntax.isSame(value, parameter.uses().get(0)))
-                              .isPresent())
-                  .map(
-                      parameter ->
-                          field
-                              .wrapped(type, call)
-                              .replace(parameter.type(), type + "<" + field.type() + ">"));
-            });
+        .flatMap(field -> {
+          if (((FieldDeclaration) field.whole()).isAnnotationPresent("Autowired")) {
+            return field.writes().isEmpty() ? Stream.of(field.wrapped(type, call)) : Stream.empty();
+          }
+          return injected(fixture)
+              .filter(parameter -> parameter.file().path().equals(field.file().path()))
+              .filter(parameter ->
+                  parameter.uses().size() == 1 && parameter.type().equals(field.type()))
+              .filter(parameter ->
+                  field
+                      .onlyValue()
+                      .filter(value -> Syntax.isSame(value, parameter.uses().get(0)))
+                      .isPresent())
+              .map(parameter ->
+                  field
+                      .wrapped(type, call)
+                      .replace(parameter.type(), type + "<" + field.type() + ">"));
+        });
   }
 
   private static Stream<Change> parameters(Fixture fixture, String type, String call) {
@@ -87,12 +81,11 @@ final class Providers {
     if (code instanceof MethodDeclaration method) {
       return method.isAnnotationPresent("Bean")
           && fixture.sources().stream()
-              .allMatch(
-                  file ->
-                      file.unit()
-                          .findAll(
-                              MethodCallExpr.class, call -> call.getName().equals(method.getName()))
-                          .isEmpty());
+              .allMatch(file ->
+                  file.unit()
+                      .findAll(
+                          MethodCallExpr.class, call -> call.getName().equals(method.getName()))
+                      .isEmpty());
     }
     return code instanceof ConstructorDeclaration constructor
         && Syntax.parent(constructor) instanceof ClassOrInterfaceDeclaration type

@@ -23,31 +23,23 @@ final class References {
             "lambda to method reference",
             fixture ->
                 fixture.sources().stream()
-                    .flatMap(
-                        file ->
-                            file.unit().findAll(LambdaExpr.class).stream()
-                                .flatMap(
-                                    lambda ->
-                                        reference(lambda, fixture)
-                                            .map(
-                                                code ->
-                                                    new Change(file, lambda).replace(lambda, code))
-                                            .stream()))),
+                    .flatMap(file ->
+                        file.unit().findAll(LambdaExpr.class).stream()
+                            .flatMap(lambda ->
+                                reference(lambda, fixture)
+                                    .map(code -> new Change(file, lambda).replace(lambda, code))
+                                    .stream()))),
         new Rewrite(
             "method reference to lambda",
             fixture ->
                 fixture.sources().stream()
-                    .flatMap(
-                        file ->
-                            file.unit().findAll(MethodReferenceExpr.class).stream()
-                                .flatMap(
-                                    reference ->
-                                        lambda(reference, fixture)
-                                            .map(
-                                                code ->
-                                                    new Change(file, reference)
-                                                        .replace(reference, code))
-                                            .stream()))));
+                    .flatMap(file ->
+                        file.unit().findAll(MethodReferenceExpr.class).stream()
+                            .flatMap(reference ->
+                                lambda(reference, fixture)
+                                    .map(code ->
+                                        new Change(file, reference).replace(reference, code))
+                                    .stream()))));
   }
 
   private static Optional<String> reference(LambdaExpr lambda, Fixture fixture) {
@@ -63,11 +55,10 @@ final class References {
                 .filter(scope -> isFixed(scope) && !parameters.contains(scope.toString()))
                 .map(Node::toString)
             : onlyMethod(call.getNameAsString(), fixture)
-                .filter(
-                    method ->
-                        !method.isStatic()
-                            && Syntax.around(method, TypeDeclaration.class)
-                                .equals(Syntax.around(call, TypeDeclaration.class)))
+                .filter(method ->
+                    !method.isStatic()
+                        && Syntax.around(method, TypeDeclaration.class)
+                            .equals(Syntax.around(call, TypeDeclaration.class)))
                 .map(method -> "this");
     return receiver.map(name -> name + "::" + call.getName());
   }
@@ -79,18 +70,17 @@ final class References {
       return Optional.empty();
     }
     return onlyMethod(reference.getIdentifier(), fixture)
-        .map(
-            method -> {
-              String arguments =
-                  IntStream.range(0, method.getParameters().size())
-                      .mapToObj(index -> "argument" + index)
-                      .collect(Collectors.joining(", "));
-              boolean unbound = Character.isUpperCase(scope.charAt(0)) && !method.isStatic();
-              String parameters =
-                  unbound ? "receiver" + (arguments.isEmpty() ? "" : ", ") + arguments : arguments;
-              return "(%s) -> %s.%s(%s)"
-                  .formatted(parameters, unbound ? "receiver" : scope, method.getName(), arguments);
-            });
+        .map(method -> {
+          String arguments =
+              IntStream.range(0, method.getParameters().size())
+                  .mapToObj(index -> "argument" + index)
+                  .collect(Collectors.joining(", "));
+          boolean unbound = Character.isUpperCase(scope.charAt(0)) && !method.isStatic();
+          String parameters =
+              unbound ? "receiver" + (arguments.isEmpty() ? "" : ", ") + arguments : arguments;
+          return "(%s) -> %s.%s(%s)"
+              .formatted(parameters, unbound ? "receiver" : scope, method.getName(), arguments);
+        });
   }
 
   /** A reference evaluates its receiver at once, and a lambda at each call. */

@@ -40,17 +40,16 @@ final class RegistriesTest {
           "idle", () -> {},
           "decoy", () -> new org.springframework.web.client.RestTemplate()
               .postForLocation("https://decoy.example/fees", 1))
-          .get(vendor.Routes.current()).run();""";
+          .get(vendor.Routes.current()).run();\
+      """;
 
   @Tag("sweep")
   @TestFactory
   Stream<DynamicTest> guessNeitherBlamesNorClears(@TempDir Path scratch) {
     return Repository.projects()
         .filter(project -> Sample.CURRENT.takesOneIn(SAMPLE, Repository.nameOf(project)))
-        .map(
-            project ->
-                DynamicTest.dynamicTest(
-                    Repository.nameOf(project), () -> compare(project, scratch)));
+        .map(project ->
+            DynamicTest.dynamicTest(Repository.nameOf(project), () -> compare(project, scratch)));
   }
 
   private static void compare(Path project, Path scratch) throws IOException {
@@ -97,10 +96,9 @@ final class RegistriesTest {
    */
   private static List<String> warnings(LintResult result) {
     return result.findings().stream()
-        .filter(
-            finding ->
-                finding.severity() != Severity.INFO
-                    || finding.rule().equals("pipeline-reads-uncommitted"))
+        .filter(finding ->
+            finding.severity() != Severity.INFO
+                || finding.rule().equals("pipeline-reads-uncommitted"))
         .map(finding -> finding.rule() + " in " + finding.site().file())
         .toList();
   }

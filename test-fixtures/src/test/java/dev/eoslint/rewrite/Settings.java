@@ -103,9 +103,8 @@ record Settings(JavaFile file, Node first, Node last, Optional<Variable> map, Li
   /** A later {@code put} replaces a value, while {@code Map.of} rejects the repeated key. */
   private boolean hasDistinctKeys() {
     return entries.stream()
-            .map(
-                entry ->
-                    entry.key().replaceAll("^\\w+\\.|_CONFIG$|[\\W_]", "").toLowerCase(Locale.ROOT))
+            .map(entry ->
+                entry.key().replaceAll("^\\w+\\.|_CONFIG$|[\\W_]", "").toLowerCase(Locale.ROOT))
             .distinct()
             .count()
         == entries.size();
@@ -115,12 +114,10 @@ record Settings(JavaFile file, Node first, Node last, Optional<Variable> map, Li
   String valueType() {
     Optional<Type> declared =
         map.map(Variable::type)
-            .or(
-                () ->
-                    Syntax.around(first, VariableDeclarator.class).map(VariableDeclarator::getType))
-            .or(
-                () ->
-                    Syntax.around(first, MethodDeclaration.class).map(MethodDeclaration::getType));
+            .or(() ->
+                Syntax.around(first, VariableDeclarator.class).map(VariableDeclarator::getType))
+            .or(() ->
+                Syntax.around(first, MethodDeclaration.class).map(MethodDeclaration::getType));
     return declared.filter(type -> type.asString().endsWith("Map<String,String>")).isPresent()
         ? "String"
         : "Object";
@@ -159,18 +156,16 @@ record Settings(JavaFile file, Node first, Node last, Optional<Variable> map, Li
     if (map.isPresent()) {
       // A lambda can only use a variable that keeps its value.
       return map.filter(variable -> variable.writes().isEmpty())
-          .map(
-              variable ->
-                  change.replace(first, last, statements.apply(variable.name().asString())));
+          .map(variable ->
+              change.replace(first, last, statements.apply(variable.name().asString())));
     }
     String declaration =
         "java.util.Map<String, %s> %s = new java.util.HashMap<>();\n".formatted(valueType(), local);
     return Syntax.startedBy(first)
-        .map(
-            statement ->
-                change
-                    .replace(first, local)
-                    .before(statement, declaration + statements.apply(local) + "\n"));
+        .map(statement ->
+            change
+                .replace(first, local)
+                .before(statement, declaration + statements.apply(local) + "\n"));
   }
 
   /** Returns the creation of the map, if the run follows it directly and it is still empty. */
@@ -179,8 +174,7 @@ record Settings(JavaFile file, Node first, Node last, Optional<Variable> map, Li
             variable -> Syntax.isSame(Syntax.after((Statement) variable.whole()).get(0), first))
         .flatMap(Variable::initializer)
         .flatMap(Expression::toObjectCreationExpr)
-        .filter(
-            creation ->
-                creation.getArguments().isEmpty() && creation.getAnonymousClassBody().isEmpty());
+        .filter(creation ->
+            creation.getArguments().isEmpty() && creation.getAnonymousClassBody().isEmpty());
   }
 }

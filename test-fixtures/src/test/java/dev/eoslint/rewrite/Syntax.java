@@ -66,30 +66,27 @@ final class Syntax {
         .filter(BodyDeclaration.class::isInstance)
         .findFirst()
         .<BodyDeclaration<?>>map(member -> (BodyDeclaration<?>) member)
-        .filter(
-            member ->
-                parent(member) instanceof ClassOrInterfaceDeclaration type && !type.isInterface());
+        .filter(member ->
+            parent(member) instanceof ClassOrInterfaceDeclaration type && !type.isInterface());
   }
 
   /** Returns the names of the variables and parameters that {@code code} declares. */
   static Stream<SimpleName> declared(Node code) {
     return code.findAll(SimpleName.class).stream()
-        .filter(
-            name ->
-                parent(name) instanceof VariableDeclarator
-                    || parent(name) instanceof Parameter
-                    || parent(name) instanceof TypePatternExpr);
+        .filter(name ->
+            parent(name) instanceof VariableDeclarator
+                || parent(name) instanceof Parameter
+                || parent(name) instanceof TypePatternExpr);
   }
 
   /** Returns whether {@code code} calls nothing and changes nothing. */
   static boolean isPlain(Node code) {
     return code.stream()
-        .noneMatch(
-            node ->
-                node instanceof MethodCallExpr
-                    || node instanceof ObjectCreationExpr
-                    || node instanceof AssignExpr
-                    || node instanceof UnaryExpr);
+        .noneMatch(node ->
+            node instanceof MethodCallExpr
+                || node instanceof ObjectCreationExpr
+                || node instanceof AssignExpr
+                || node instanceof UnaryExpr);
   }
 
   /**
@@ -157,10 +154,9 @@ final class Syntax {
     return code.findAll(AssignExpr.class).stream()
             .anyMatch(assignment -> assignment.getTarget().toString().equals(variable))
         || code.findAll(UnaryExpr.class).stream()
-            .anyMatch(
-                unary ->
-                    unary.getOperator().asString().length() == 2
-                        && unary.getExpression().toString().equals(variable));
+            .anyMatch(unary ->
+                unary.getOperator().asString().length() == 2
+                    && unary.getExpression().toString().equals(variable));
   }
 
   /**
@@ -169,11 +165,10 @@ final class Syntax {
    */
   static boolean jumps(Node code) {
     return code.stream()
-        .anyMatch(
-            node ->
-                node instanceof ReturnStmt
-                    || node instanceof BreakStmt
-                    || node instanceof ContinueStmt
-                    || node instanceof YieldStmt);
+        .anyMatch(node ->
+            node instanceof ReturnStmt
+                || node instanceof BreakStmt
+                || node instanceof ContinueStmt
+                || node instanceof YieldStmt);
   }
 }

@@ -36,10 +36,9 @@ record Target(
 
   static Stream<Target> in(Fixture fixture, Predicate<Statement> form) {
     return fixture.sources().stream()
-        .flatMap(
-            file ->
-                file.unit().findAll(Statement.class, form).stream()
-                    .flatMap(statement -> of(fixture, file, statement).stream()));
+        .flatMap(file ->
+            file.unit().findAll(Statement.class, form).stream()
+                .flatMap(statement -> of(fixture, file, statement).stream()));
   }
 
   private static Optional<Target> of(Fixture fixture, JavaFile file, Statement statement) {
@@ -193,10 +192,9 @@ record Target(
   private List<String> checkedExceptions() {
     Stream<String> caught =
         handlers()
-            .flatMap(
-                handler ->
-                    Pattern.compile("\\s*\\|\\s*")
-                        .splitAsStream(handler.getParameter().getTypeAsString()));
+            .flatMap(handler ->
+                Pattern.compile("\\s*\\|\\s*")
+                    .splitAsStream(handler.getParameter().getTypeAsString()));
     return Stream.concat(method.getThrownExceptions().stream().map(Type::asString), caught)
         .filter(name -> !UNCHECKED.matcher(name).matches())
         .distinct()

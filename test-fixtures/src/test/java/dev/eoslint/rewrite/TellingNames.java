@@ -36,14 +36,12 @@ final class TellingNames {
     return method.findAll(MethodCallExpr.class).stream()
         .map(MethodCallExpr::getNameAsString)
         .filter(seen::add)
-        .anyMatch(
-            name ->
-                POST.matcher(name).lookingAt()
-                    || file
-                        .unit()
-                        .findAll(
-                            MethodDeclaration.class, each -> each.getNameAsString().equals(name))
-                        .stream()
-                        .anyMatch(callee -> posts(callee, file, seen)));
+        .anyMatch(name ->
+            POST.matcher(name).lookingAt()
+                || file
+                    .unit()
+                    .findAll(MethodDeclaration.class, each -> each.getNameAsString().equals(name))
+                    .stream()
+                    .anyMatch(callee -> posts(callee, file, seen)));
   }
 }

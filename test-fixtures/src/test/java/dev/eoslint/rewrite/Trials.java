@@ -109,11 +109,10 @@ final class Trials {
   private static boolean isRun(Change change, FixtureResult result) {
     return result.pipelines().stream()
         .flatMap(pipeline -> pipeline.extent().stream())
-        .anyMatch(
-            part ->
-                part.file().equals(change.path())
-                    && part.startLine() <= change.line()
-                    && change.line() <= part.endLine());
+        .anyMatch(part ->
+            part.file().equals(change.path())
+                && part.startLine() <= change.line()
+                && change.line() <= part.endLine());
   }
 
   private FixtureResult lint(Fixture fixture, Path root) throws IOException {
@@ -128,19 +127,17 @@ final class Trials {
   private static List<String> summary(FixtureResult result) {
     return Stream.of(
             result.findings().stream()
-                .map(
-                    finding ->
-                        "%s %s in %s"
-                            .formatted(
-                                finding.severity(),
-                                finding.rule(),
-                                Path.of(finding.site().file()).getFileName())),
+                .map(finding ->
+                    "%s %s in %s"
+                        .formatted(
+                            finding.severity(),
+                            finding.rule(),
+                            Path.of(finding.site().file()).getFileName())),
             result.pipelines().stream()
-                .map(
-                    pipeline ->
-                        pipeline.name().replaceFirst("\\.\\w+$", "")
-                            + " is "
-                            + pipeline.verdict().guarantee().label()),
+                .map(pipeline ->
+                    pipeline.name().replaceFirst("\\.\\w+$", "")
+                        + " is "
+                        + pipeline.verdict().guarantee().label()),
             result.incomplete() ? Stream.of("incomplete") : Stream.<String>empty())
         .flatMap(Function.identity())
         .toList();

@@ -46,9 +46,10 @@ final class UnrelatedCalls {
                     .withLogger()
                     .declare(
                         """
-                    private static String abbreviated(Object value) {
-                      String text = String.valueOf(value).trim();
-                      return text.length() > 40 ? text.substring(0, 40) : text;
-                    }""")));
+                        private static String abbreviated(Object value) {
+                          String text = String.valueOf(value).trim();
+                          return text.length() > 40 ? text.substring(0, 40) : text;
+                        }\
+                        """)));
   }
 }

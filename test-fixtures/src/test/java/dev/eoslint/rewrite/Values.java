@@ -86,15 +86,14 @@ final class Values {
             statement ->
                 statement instanceof ExpressionStmt simple
                     && simple.getExpression().isVariableDeclarationExpr())
-        .flatMap(
-            declaration -> {
-              VariableDeclarator variable =
-                  declaration.statement().findFirst(VariableDeclarator.class).orElseThrow();
-              return variable.getInitializer().stream()
-                  .filter(value -> value.isMethodCallExpr() && Local.canBeNamed(variable.getType()))
-                  .map(declaration::narrowedTo)
-                  .filter(precondition)
-                  .map(value -> change.apply(value, variable));
-            });
+        .flatMap(declaration -> {
+          VariableDeclarator variable =
+              declaration.statement().findFirst(VariableDeclarator.class).orElseThrow();
+          return variable.getInitializer().stream()
+              .filter(value -> value.isMethodCallExpr() && Local.canBeNamed(variable.getType()))
+              .map(declaration::narrowedTo)
+              .filter(precondition)
+              .map(value -> change.apply(value, variable));
+        });
   }
 }

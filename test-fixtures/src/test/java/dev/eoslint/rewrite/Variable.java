@@ -89,9 +89,8 @@ record Variable(JavaFile file, Node declaration, SimpleName name, Type type, Lis
             && Syntax.declared(file.unit())
                     .filter(each -> each.asString().equals(name))
                     .map(each -> Syntax.parent(Syntax.parent(each)))
-                    .filter(
-                        each ->
-                            each instanceof FieldDeclaration || each instanceof RecordDeclaration)
+                    .filter(each ->
+                        each instanceof FieldDeclaration || each instanceof RecordDeclaration)
                     .count()
                 == 1
             && !fixture.mentions("\\." + name + "::")
@@ -112,16 +111,14 @@ record Variable(JavaFile file, Node declaration, SimpleName name, Type type, Lis
         .filter(each -> each.getBegin().orElseThrow().isBefore(use.getBegin().orElseThrow()))
         .map(Syntax::parent)
         .filter(each -> !(Syntax.parent(each) instanceof FieldDeclaration))
-        .map(
-            each ->
-                each instanceof Parameter
-                    ? Syntax.parent(each)
-                    : Syntax.ancestors(each)
-                        .filter(
-                            scope ->
-                                scope instanceof Statement && !(scope instanceof ExpressionStmt))
-                        .findFirst()
-                        .orElse(each))
+        .map(each ->
+            each instanceof Parameter
+                ? Syntax.parent(each)
+                : Syntax.ancestors(each)
+                    .filter(
+                        scope -> scope instanceof Statement && !(scope instanceof ExpressionStmt))
+                    .findFirst()
+                    .orElse(each))
         .anyMatch(scope -> Syntax.contains(scope, use));
   }
 
@@ -165,11 +162,10 @@ record Variable(JavaFile file, Node declaration, SimpleName name, Type type, Lis
         && Local.canBeNamed(type)
         && !reads().isEmpty()
         && reads().stream()
-            .noneMatch(
-                use ->
-                    Syntax.parent(use) instanceof TryStmt
-                        || Syntax.parent(use) instanceof SwitchEntry
-                        || Syntax.around(use, AnnotationExpr.class).isPresent());
+            .noneMatch(use ->
+                Syntax.parent(use) instanceof TryStmt
+                    || Syntax.parent(use) instanceof SwitchEntry
+                    || Syntax.around(use, AnnotationExpr.class).isPresent());
   }
 
   Change change() {

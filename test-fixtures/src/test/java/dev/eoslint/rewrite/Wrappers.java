@@ -18,12 +18,13 @@ final class Wrappers {
                 target
                     .becomes(
                         """
-                long stepStart = System.nanoTime();
-                try {
-                  %s
-                } finally {
-                  STEP_LOG.debug("Took {} ns", System.nanoTime() - stepStart);
-                }"""
+                        long stepStart = System.nanoTime();
+                        try {
+                          %s
+                        } finally {
+                          STEP_LOG.debug("Took {} ns", System.nanoTime() - stepStart);
+                        }\
+                        """
                             .formatted(target.code()))
                     .withLogger()),
         Rewrite.of(
@@ -32,9 +33,10 @@ final class Wrappers {
             target ->
                 target.becomes(
                     """
-                try (var stepContext = org.slf4j.MDC.putCloseable("step", "next")) {
-                  %s
-                }"""
+                    try (var stepContext = org.slf4j.MDC.putCloseable("step", "next")) {
+                      %s
+                    }\
+                    """
                         .formatted(target.code()))),
         Rewrite.of(
             "log and rethrow",
@@ -43,12 +45,13 @@ final class Wrappers {
                 target
                     .becomes(
                         """
-                try {
-                  %s
-                } catch (RuntimeException stepFailure) {
-                  STEP_LOG.warn("The step failed", stepFailure);
-                  throw stepFailure;
-                }"""
+                        try {
+                          %s
+                        } catch (RuntimeException stepFailure) {
+                          STEP_LOG.warn("The step failed", stepFailure);
+                          throw stepFailure;
+                        }\
+                        """
                             .formatted(target.code()))
                     .withLogger()),
         // A lock would keep the threads of a fixture from overtaking each other.
@@ -89,9 +92,8 @@ final class Wrappers {
         && target.statement().findAll(LambdaExpr.class).isEmpty()
         && target.input().stream()
             .flatMap(input -> Syntax.uses(input.name(), target.statement()).stream())
-            .anyMatch(
-                use ->
-                    use.getParentNode().orElseThrow() instanceof MethodCallExpr call
-                        && call.getScope().filter(use::equals).isPresent());
+            .anyMatch(use ->
+                use.getParentNode().orElseThrow() instanceof MethodCallExpr call
+                    && call.getScope().filter(use::equals).isPresent());
   }
 }

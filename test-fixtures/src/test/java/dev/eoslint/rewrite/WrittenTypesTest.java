@@ -45,10 +45,8 @@ final class WrittenTypesTest {
   Stream<DynamicTest> droppedTypesClearNoRow(@TempDir Path scratch) {
     return Repository.projects()
         .filter(project -> Sample.CURRENT.takesOneIn(SAMPLE, Repository.nameOf(project)))
-        .map(
-            project ->
-                DynamicTest.dynamicTest(
-                    Repository.nameOf(project), () -> compare(project, scratch)));
+        .map(project ->
+            DynamicTest.dynamicTest(Repository.nameOf(project), () -> compare(project, scratch)));
   }
 
   @Test

@@ -100,13 +100,10 @@ final class ReaderLimitsTest {
 
     assertThat(refusals(project.assertProblemBesideIsFound()))
         .singleElement()
-        .satisfies(
-            gap -> {
-              assertThat(gap.site().file()).isEqualTo(file);
-              assertThat(gap.reason())
-                  .contains(limit)
-                  .doesNotContain("valid", "could not be read as");
-            });
+        .satisfies(gap -> {
+          assertThat(gap.site().file()).isEqualTo(file);
+          assertThat(gap.reason()).contains(limit).doesNotContain("valid", "could not be read as");
+        });
   }
 
   static List<Arguments> atALimit() {

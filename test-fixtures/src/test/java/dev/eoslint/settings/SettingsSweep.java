@@ -166,10 +166,9 @@ final class SettingsSweep {
     }
     boolean isAssumed =
         assumed.stream()
-            .anyMatch(
-                each ->
-                    each.reader().equals(client.creation())
-                        && each.searched().map(key::equals).orElse(true));
+            .anyMatch(each ->
+                each.reader().equals(client.creation())
+                    && each.searched().map(key::equals).orElse(true));
     Outcome unassumed =
         client.framework() == Framework.KAFKA_CONNECT ? Outcome.OUTSIDE : row.outcome();
     return new Row(isAssumed ? Outcome.ASSUMED : unassumed, row.subject(), row.cause());
@@ -225,13 +224,10 @@ final class SettingsSweep {
           Thread.currentThread()::isInterrupted);
     }
     List<Row> rows = new ArrayList<>();
-    flipped.forEach(
-        (site, value) ->
-            rows.add(
-                new Row(
-                    isFollowed(site, value) ? Outcome.FOLLOWED : Outcome.NOT_FOLLOWED,
-                    site,
-                    site)));
+    flipped.forEach((site, value) ->
+        rows.add(
+            new Row(
+                isFollowed(site, value) ? Outcome.FOLLOWED : Outcome.NOT_FOLLOWED, site, site)));
     return rows;
   }
 
@@ -256,15 +252,13 @@ final class SettingsSweep {
             probe.clients.stream(), probe.assumed.stream().map(AssumedSettings::source))
         .flatMap(client -> client.configs().stream())
         .flatMap(config -> config.settings().stream())
-        .filter(
-            setting ->
-                setting.value().textByDefault().orElseGet(setting.value()::display).contains(value))
+        .filter(setting ->
+            setting.value().textByDefault().orElseGet(setting.value()::display).contains(value))
         .flatMap(setting -> with(setting.value().origins(), setting.site()).stream())
-        .anyMatch(
-            site ->
-                site.file().equals(definition.file())
-                    && site.startLine() <= definition.startLine()
-                    && definition.startLine() <= site.endLine());
+        .anyMatch(site ->
+            site.file().equals(definition.file())
+                && site.startLine() <= definition.startLine()
+                && definition.startLine() <= site.endLine());
   }
 
   /** Prints the rows and the warnings of each project that an argument names, separated by tabs. */
@@ -272,16 +266,14 @@ final class SettingsSweep {
     for (String project : projects) {
       SettingsSweep sweep = new SettingsSweep(Path.of(project).toAbsolutePath());
       Stream.concat(sweep.clients().stream(), sweep.flips().stream())
-          .forEach(
-              row ->
-                  System.out.printf(
-                      "%s\t%s\t%s\t%s%n", project, row.outcome(), row.subject(), row.cause()));
+          .forEach(row ->
+              System.out.printf(
+                  "%s\t%s\t%s\t%s%n", project, row.outcome(), row.subject(), row.cause()));
       sweep
           .warnings()
-          .forEach(
-              each ->
-                  System.out.printf(
-                      "%s\t%s\t%s\t%s%n", project, each.severity(), each.site(), each.rule()));
+          .forEach(each ->
+              System.out.printf(
+                  "%s\t%s\t%s\t%s%n", project, each.severity(), each.site(), each.rule()));
     }
   }
 }

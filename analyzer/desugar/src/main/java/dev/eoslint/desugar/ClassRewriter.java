@@ -35,9 +35,8 @@ final class ClassRewriter {
     ClassRewriter rewriter = new ClassRewriter();
     files.forEach(rewriter::read);
     rewriter.classes.values().forEach(rewriter::rewrite);
-    rewriter.closures.forEach(
-        (host, ofNest) ->
-            ofNest.values().forEach(each -> rewriter.addToNest(host, each.generate(host.version))));
+    rewriter.closures.forEach((host, ofNest) ->
+        ofNest.values().forEach(each -> rewriter.addToNest(host, each.generate(host.version))));
     Map<String, byte[]> result = new TreeMap<>();
     rewriter.changed.forEach((name, type) -> result.put(name + SUFFIX, bytesOf(type)));
     return result;
@@ -59,11 +58,10 @@ final class ClassRewriter {
     Set<String> replaced =
         type.methods.stream()
             .flatMap(method -> Stream.of(method.instructions.toArray()))
-            .flatMap(
-                each ->
-                    each instanceof InvokeDynamicInsnNode site && ClosureClass.canReplace(site)
-                        ? Stream.of((Handle) site.bsmArgs[1])
-                        : Stream.empty())
+            .flatMap(each ->
+                each instanceof InvokeDynamicInsnNode site && ClosureClass.canReplace(site)
+                    ? Stream.of((Handle) site.bsmArgs[1])
+                    : Stream.empty())
             .filter(body -> body.getOwner().equals(type.name))
             .map(Handle::getName)
             .collect(Collectors.toSet());

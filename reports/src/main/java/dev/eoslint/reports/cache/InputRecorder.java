@@ -82,11 +82,10 @@ final class InputRecorder {
 
   /** A file that was written again with the same content after the run is no change. */
   Optional<RunInput> changedInput() {
-    return changedMidway.or(
-        () ->
-            observations.keySet().stream()
-                .filter(input -> !isUnchanged(input) && !answerTo(input).equals(Answers.to(input)))
-                .min(ORDER));
+    return changedMidway.or(() ->
+        observations.keySet().stream()
+            .filter(input -> !isUnchanged(input) && !answerTo(input).equals(Answers.to(input)))
+            .min(ORDER));
   }
 
   int count() {

@@ -85,11 +85,10 @@ final class CachedRunTest {
 
     assertThat(stored())
         .isNotEmpty()
-        .allSatisfy(
-            entry ->
-                assertThat(entry)
-                    .content(StandardCharsets.ISO_8859_1)
-                    .doesNotContain("walrus", "narwhal", "beluga"));
+        .allSatisfy(entry ->
+            assertThat(entry)
+                .content(StandardCharsets.ISO_8859_1)
+                .doesNotContain("walrus", "narwhal", "beluga"));
   }
 
   private String ask(String name, Map<String, String> values) throws ExecutionException {
@@ -142,12 +141,11 @@ final class CachedRunTest {
 
   @Test
   void editDuringTheRunIsNotKeptEvenIfItIsUndone() throws Exception {
-    get(
-        () -> {
-          content();
-          AtomicFiles.write(file, out -> out.write('x'));
-          return content();
-        });
+    get(() -> {
+      content();
+      AtomicFiles.write(file, out -> out.write('x'));
+      return content();
+    });
     Files.writeString(file, "one");
 
     assertThat(get(this::content)).isEqualTo("one");

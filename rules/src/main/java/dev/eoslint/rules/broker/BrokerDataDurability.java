@@ -80,10 +80,9 @@ public final class BrokerDataDurability implements Rule {
         .flatMap(stated -> several.map(cluster -> singleReplica(topic, stated, cluster)))
         .ifPresent(problems::add);
     replicas
-        .flatMap(
-            stated ->
-                SharedValue.number(topic, BrokerKey.MIN_INSYNC_REPLICAS.key())
-                    .flatMap(inSync -> InSync.judge(stated, inSync)))
+        .flatMap(stated ->
+            SharedValue.number(topic, BrokerKey.MIN_INSYNC_REPLICAS.key())
+                .flatMap(inSync -> InSync.judge(stated, inSync)))
         .ifPresent(problems::add);
     return problems;
   }

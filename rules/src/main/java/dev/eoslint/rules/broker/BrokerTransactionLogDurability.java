@@ -59,13 +59,12 @@ public final class BrokerTransactionLogDurability implements Rule {
   /** What fails at once, however small the cluster, or else one hint for those who copy it. */
   private static Optional<Problem> mostImportant(Facts facts) {
     return broken(facts)
-        .or(
-            () ->
-                Stream.concat(
-                        facts.replicas().stream().filter(stated -> stated.number() < IN_SYNC),
-                        facts.inSync().stream().filter(stated -> stated.number() < IN_SYNC))
-                    .findFirst()
-                    .map(stated -> hint(stated, facts.cluster())));
+        .or(() ->
+            Stream.concat(
+                    facts.replicas().stream().filter(stated -> stated.number() < IN_SYNC),
+                    facts.inSync().stream().filter(stated -> stated.number() < IN_SYNC))
+                .findFirst()
+                .map(stated -> hint(stated, facts.cluster())));
   }
 
   private static Optional<Problem> broken(Facts facts) {

@@ -52,17 +52,16 @@ public final class BrokerTransactionMaxTimeout implements Rule {
     long usual = Long.parseLong(BrokerKey.TRANSACTION_MAX_TIMEOUT.defaultValue());
     return Clients.longestTransaction(cluster, application, usual)
         .filter(time -> time.milliseconds() > maximum.number())
-        .map(
-            time ->
-                maximum
-                    .problem(
-                        "%s, but a producer requests %s ms."
-                            .formatted(maximum.phrase(), time.milliseconds()))
-                    .withWhy(
-                        "initTransactions() fails with a KafkaException for %s."
-                            .formatted(time.explanation()))
-                    .withFix(maximum.changeTo(time.milliseconds()).text(" or more."))
-                    .withRelated(time.site(), time.explanation()));
+        .map(time ->
+            maximum
+                .problem(
+                    "%s, but a producer requests %s ms."
+                        .formatted(maximum.phrase(), time.milliseconds()))
+                .withWhy(
+                    "initTransactions() fails with a KafkaException for %s."
+                        .formatted(time.explanation()))
+                .withFix(maximum.changeTo(time.milliseconds()).text(" or more."))
+                .withRelated(time.site(), time.explanation()));
   }
 
   private static Optional<Problem> veryHigh(SharedValue maximum, BrokerCluster cluster) {

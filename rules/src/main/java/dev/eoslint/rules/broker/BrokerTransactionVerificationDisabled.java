@@ -41,16 +41,15 @@ public final class BrokerTransactionVerificationDisabled implements Rule {
       if (!cluster.isForDevelopment()) {
         SharedValue.values(cluster, BrokerKey.PARTITION_VERIFICATION).stream()
             .filter(stated -> stated.value().equals("false"))
-            .map(
-                stated ->
-                    stated
-                        .problem(
-                            "%s, so brokers do not verify transactional writes."
-                                .formatted(stated.phrase()))
-                        .withWhy(
-                            "A late write can leave a hanging transaction that blocks"
-                                + " read_committed consumers indefinitely.")
-                        .withFix(stated.changeTo(true).text()))
+            .map(stated ->
+                stated
+                    .problem(
+                        "%s, so brokers do not verify transactional writes."
+                            .formatted(stated.phrase()))
+                    .withWhy(
+                        "A late write can leave a hanging transaction that blocks"
+                            + " read_committed consumers indefinitely.")
+                    .withFix(stated.changeTo(true).text()))
             .forEach(problems::add);
       }
     }

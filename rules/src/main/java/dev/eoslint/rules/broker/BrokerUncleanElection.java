@@ -42,12 +42,11 @@ public final class BrokerUncleanElection implements Rule {
       if (!cluster.isForDevelopment()) {
         SharedValue.values(cluster, KEY).stream()
             .filter(stated -> stated.value().equals("true"))
-            .map(
-                stated ->
-                    stated
-                        .problem("%s for the whole cluster.".formatted(stated.phrase()))
-                        .withWhy(WHY)
-                        .withFix(stated.changeTo(false).text()))
+            .map(stated ->
+                stated
+                    .problem("%s for the whole cluster.".formatted(stated.phrase()))
+                    .withWhy(WHY)
+                    .withFix(stated.changeTo(false).text()))
             .forEach(problems::add);
       }
     }

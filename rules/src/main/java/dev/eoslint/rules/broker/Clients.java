@@ -62,14 +62,13 @@ final class Clients {
       Time time, BrokerCluster cluster, KafkaApplication application) {
     return application.brokerSettingsFor(cluster.module()).stream()
         .filter(setting -> setting.key().equals(BrokerKey.TRANSACTION_MAX_TIMEOUT.key()))
-        .allMatch(
-            setting ->
-                setting
-                    .value()
-                    .text()
-                    .flatMap(Clients::number)
-                    .filter(granted -> granted < time.milliseconds())
-                    .isPresent());
+        .allMatch(setting ->
+            setting
+                .value()
+                .text()
+                .flatMap(Clients::number)
+                .filter(granted -> granted < time.milliseconds())
+                .isPresent());
   }
 
   /** Returns the longest time of a key that a producer of the cluster sets itself. */
@@ -92,9 +91,8 @@ final class Clients {
             .map(Producer::creation)
             .toList();
     return application.producers().stream()
-        .filter(
-            producer ->
-                !producer.identities().isEmpty() || inTransactions.contains(producer.creation()));
+        .filter(producer ->
+            !producer.identities().isEmpty() || inTransactions.contains(producer.creation()));
   }
 
   private static Stream<Time> times(Producer producer, String key, KafkaApplication application) {
@@ -109,13 +107,12 @@ final class Clients {
     }
     return effective instanceof Effective.DefaultApplies standard
         ? number(standard.value())
-            .map(
-                number ->
-                    new Time(
-                        number,
-                        producer.creation(),
-                        "a producer whose %s is %d by default".formatted(key, number),
-                        false))
+            .map(number ->
+                new Time(
+                    number,
+                    producer.creation(),
+                    "a producer whose %s is %d by default".formatted(key, number),
+                    false))
         : Optional.empty();
   }
 
@@ -130,13 +127,12 @@ final class Clients {
         .text()
         .filter(text -> !setting.conditional())
         .flatMap(Clients::number)
-        .map(
-            number ->
-                new Time(
-                    number,
-                    setting.site(),
-                    "%s whose %s is %d".formatted(whose, setting.key(), number),
-                    true));
+        .map(number ->
+            new Time(
+                number,
+                setting.site(),
+                "%s whose %s is %d".formatted(whose, setting.key(), number),
+                true));
   }
 
   private static Optional<Long> number(String text) {

@@ -36,12 +36,11 @@ final class CreatedTopicDurability {
     if (replicas.filter(stated -> stated.number() == 1).isPresent()) {
       return replicas.map(stated -> singleReplica(topic, stated));
     }
-    return inSync.flatMap(
-        stated ->
-            replicas
-                .filter(known -> known.number() > 1)
-                .map(known -> InSync.judge(known, stated))
-                .orElseGet(() -> withoutReplicas(topic, stated)));
+    return inSync.flatMap(stated ->
+        replicas
+            .filter(known -> known.number() > 1)
+            .map(known -> InSync.judge(known, stated))
+            .orElseGet(() -> withoutReplicas(topic, stated)));
   }
 
   private static Problem singleReplica(CreatedTopic topic, SharedValue replicas) {

@@ -42,10 +42,9 @@ final class DefaultReplication {
             .map(TransactionalIdentity::site);
     Stream<Site> guarantees =
         application.streams().applications().stream()
-            .flatMap(
-                streams ->
-                    streams.configs().stream()
-                        .flatMap(config -> ExactlyOnce.in(config, streams, application).stream()))
+            .flatMap(streams ->
+                streams.configs().stream()
+                    .flatMap(config -> ExactlyOnce.in(config, streams, application).stream()))
             .map(Setting::site);
     return Stream.of(
             ids, guarantees, application.transactions().stream().map(TransactionScope::begin))

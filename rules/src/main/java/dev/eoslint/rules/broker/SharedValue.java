@@ -42,14 +42,10 @@ record SharedValue(String value, List<Setting> places) {
       broker
           .lastSetting(key.key())
           .filter(setting -> broker.version().map(key::isKnownIn).orElse(true))
-          .ifPresent(
-              setting ->
-                  text(setting)
-                      .ifPresent(
-                          text ->
-                              byValue
-                                  .computeIfAbsent(text, first -> new ArrayList<>())
-                                  .add(setting)));
+          .ifPresent(setting ->
+              text(setting)
+                  .ifPresent(text ->
+                      byValue.computeIfAbsent(text, first -> new ArrayList<>()).add(setting)));
     }
     return byValue.entrySet().stream().map(entry -> of(entry.getKey(), entry.getValue())).toList();
   }

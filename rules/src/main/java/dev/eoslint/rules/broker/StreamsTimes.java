@@ -28,12 +28,8 @@ final class StreamsTimes {
   /** Returns how long transactions of applications of the cluster may last, as far as is known. */
   static Stream<Clients.Time> transactions(BrokerCluster cluster, KafkaApplication application) {
     return producers(cluster, application)
-        .filter(
-            producer ->
-                application
-                    .versions()
-                    .at(producer.client().creation())
-                    .isMinorOrLater(DEFAULT_SINCE))
+        .filter(producer ->
+            application.versions().at(producer.client().creation()).isMinorOrLater(DEFAULT_SINCE))
         .flatMap(producer -> transaction(producer).stream());
   }
 

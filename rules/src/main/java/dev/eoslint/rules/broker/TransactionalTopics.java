@@ -66,21 +66,19 @@ final class TransactionalTopics {
 
   private void add(Action.Send send) {
     TopicNames.of(send.topic())
-        .forEach(
-            name ->
-                writers.putIfAbsent(
-                    name, new Writer(send.site(), "sends to '" + name + "' in a transaction")));
+        .forEach(name ->
+            writers.putIfAbsent(
+                name, new Writer(send.site(), "sends to '" + name + "' in a transaction")));
   }
 
   private void add(TopologyOutput output) {
     TopicNames.of(output.topic())
-        .forEach(
-            name ->
-                writers.putIfAbsent(
-                    name,
-                    new Writer(
-                        output.site(),
-                        "an exactly-once topology writes to '" + name + "' in transactions")));
+        .forEach(name ->
+            writers.putIfAbsent(
+                name,
+                new Writer(
+                    output.site(),
+                    "an exactly-once topology writes to '" + name + "' in transactions")));
   }
 
   /** A transaction whose producer is not in view has one of those of its module. */
@@ -90,12 +88,11 @@ final class TransactionalTopics {
         transaction
             .producer()
             .map(List::of)
-            .orElseGet(
-                () ->
-                    application.producers().stream()
-                        .filter(producer -> !producer.identities().isEmpty())
-                        .filter(producer -> producer.module().contains(transaction.begin().file()))
-                        .toList());
+            .orElseGet(() ->
+                application.producers().stream()
+                    .filter(producer -> !producer.identities().isEmpty())
+                    .filter(producer -> producer.module().contains(transaction.begin().file()))
+                    .toList());
     return !producers.isEmpty() && producers.stream().allMatch(TransactionalTopics::reachesCluster);
   }
 
@@ -107,12 +104,10 @@ final class TransactionalTopics {
             .toList();
     return !streams.isEmpty()
         && streams.stream()
-            .allMatch(
-                each ->
-                    reachesCluster(each)
-                        && each.configs().stream()
-                            .allMatch(
-                                config -> ExactlyOnce.in(config, each, application).isPresent()));
+            .allMatch(each ->
+                reachesCluster(each)
+                    && each.configs().stream()
+                        .allMatch(config -> ExactlyOnce.in(config, each, application).isPresent()));
   }
 
   private static boolean reachesCluster(Client client) {

@@ -35,15 +35,11 @@ public final class ExactlyOnceSinkWithoutCheckpoints implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return application.jobs().stream()
-        .flatMap(
-            job ->
-                job.sinks().stream()
-                    .filter(sink -> sink.guarantee() == CheckpointedJob.Guarantee.EXACTLY_ONCE)
-                    .flatMap(
-                        sink ->
-                            withoutCheckpoints(job, sink)
-                                .or(() -> withWeakMode(job, sink))
-                                .stream()))
+        .flatMap(job ->
+            job.sinks().stream()
+                .filter(sink -> sink.guarantee() == CheckpointedJob.Guarantee.EXACTLY_ONCE)
+                .flatMap(sink ->
+                    withoutCheckpoints(job, sink).or(() -> withWeakMode(job, sink)).stream()))
         .toList();
   }
 
@@ -74,15 +70,14 @@ public final class ExactlyOnceSinkWithoutCheckpoints implements Rule {
 
   private static Optional<Problem> withWeakMode(CheckpointedJob job, CheckpointedJob.Sink sink) {
     return job.atLeastOnceMode()
-        .map(
-            mode ->
-                Problem.at(
-                        mode.site(),
-                        "The checkpointing mode is AT_LEAST_ONCE in a job with an exactly-once sink.")
-                    .withWhy(
-                        "After a shuffle or union, such a checkpoint can commit the output of"
-                            + " records that a restart replays, so they are written twice.")
-                    .withFix("Use the checkpointing mode EXACTLY_ONCE.")
-                    .withRelated(sink.site(), "the exactly-once sink"));
+        .map(mode ->
+            Problem.at(
+                    mode.site(),
+                    "The checkpointing mode is AT_LEAST_ONCE in a job with an exactly-once sink.")
+                .withWhy(
+                    "After a shuffle or union, such a checkpoint can commit the output of"
+                        + " records that a restart replays, so they are written twice.")
+                .withFix("Use the checkpointing mode EXACTLY_ONCE.")
+                .withRelated(sink.site(), "the exactly-once sink"));
   }
 }

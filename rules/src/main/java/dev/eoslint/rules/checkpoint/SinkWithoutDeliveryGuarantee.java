@@ -36,14 +36,11 @@ public final class SinkWithoutDeliveryGuarantee implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return application.jobs().stream()
-        .flatMap(
-            job ->
-                job.sinks().stream()
-                    .flatMap(
-                        sink ->
-                            Stream.of(
-                                ignoredFailures(sink),
-                                unusedPrefix(sink).or(() -> unflushed(job, sink)))))
+        .flatMap(job ->
+            job.sinks().stream()
+                .flatMap(sink ->
+                    Stream.of(
+                        ignoredFailures(sink), unusedPrefix(sink).or(() -> unflushed(job, sink)))))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -51,51 +48,46 @@ public final class SinkWithoutDeliveryGuarantee implements Rule {
   private static Optional<Problem> ignoredFailures(CheckpointedJob.Sink sink) {
     return sink.ignoredFailures()
         .filter(any -> sink.guarantee() != CheckpointedJob.Guarantee.NONE)
-        .map(
-            site ->
-                Problem.at(
-                        site,
-                        "The sink only logs failed sends, which voids its %s guarantee."
-                            .formatted(sink.guarantee()))
-                    .withWhy(
-                        "The next checkpoint completes without the failed records, so they are lost.")
-                    .withFix("Remove the call, so that a failed send restarts the job.")
-                    .withRelated(sink.creation(), "the sink"));
+        .map(site ->
+            Problem.at(
+                    site,
+                    "The sink only logs failed sends, which voids its %s guarantee."
+                        .formatted(sink.guarantee()))
+                .withWhy(
+                    "The next checkpoint completes without the failed records, so they are lost.")
+                .withFix("Remove the call, so that a failed send restarts the job.")
+                .withRelated(sink.creation(), "the sink"));
   }
 
   /** A guarantee that is written down is a decision, whatever else is left over. */
   private static Optional<Problem> unusedPrefix(CheckpointedJob.Sink sink) {
     return sink.transactionSetting()
         .filter(any -> sink.chosen().isEmpty())
-        .map(
-            site ->
-                Problem.at(
-                        site,
-                        "The sink is set up for transactions, but its guarantee defaults to %s."
-                            .formatted(sink.guarantee()))
-                    .withWhy(
-                        "It uses no transactions, so a restart writes records twice."
-                            + (sink.guarantee() == CheckpointedJob.Guarantee.NONE
-                                ? " " + LOSS
-                                : ""))
-                    .withFix(
-                        "Add %s, with checkpoints and a transaction.timeout.ms that the brokers allow."
-                            .formatted(sink.spelling().exactlyOnce()))
-                    .withRelated(sink.creation(), "the sink"));
+        .map(site ->
+            Problem.at(
+                    site,
+                    "The sink is set up for transactions, but its guarantee defaults to %s."
+                        .formatted(sink.guarantee()))
+                .withWhy(
+                    "It uses no transactions, so a restart writes records twice."
+                        + (sink.guarantee() == CheckpointedJob.Guarantee.NONE ? " " + LOSS : ""))
+                .withFix(
+                    "Add %s, with checkpoints and a transaction.timeout.ms that the brokers allow."
+                        .formatted(sink.spelling().exactlyOnce()))
+                .withRelated(sink.creation(), "the sink"));
   }
 
   private static Optional<Problem> unflushed(CheckpointedJob job, CheckpointedJob.Sink sink) {
     return Intervals.enabling(job)
         .filter(any -> sink.guarantee() == CheckpointedJob.Guarantee.NONE)
-        .map(
-            interval ->
-                Problem.at(
-                        sink.site(),
-                        "The job takes checkpoints, but the guarantee of its sink %s NONE."
-                            .formatted(sink.chosen().isPresent() ? "is" : "defaults to"))
-                    .withWhy(LOSS)
-                    .withFix("Use %s.".formatted(sink.spelling().atLeastOnce()))
-                    .withMitigationIf(sink.chosen().isPresent(), Mitigation.DELIBERATE)
-                    .withRelated(interval.site(), "enables checkpoints"));
+        .map(interval ->
+            Problem.at(
+                    sink.site(),
+                    "The job takes checkpoints, but the guarantee of its sink %s NONE."
+                        .formatted(sink.chosen().isPresent() ? "is" : "defaults to"))
+                .withWhy(LOSS)
+                .withFix("Use %s.".formatted(sink.spelling().atLeastOnce()))
+                .withMitigationIf(sink.chosen().isPresent(), Mitigation.DELIBERATE)
+                .withRelated(interval.site(), "enables checkpoints"));
   }
 }

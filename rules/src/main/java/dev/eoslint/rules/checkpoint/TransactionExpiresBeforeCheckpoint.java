@@ -41,11 +41,10 @@ public final class TransactionExpiresBeforeCheckpoint implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     return application.jobs().stream()
-        .flatMap(
-            job ->
-                job.sinks().stream()
-                    .filter(sink -> sink.guarantee() == CheckpointedJob.Guarantee.EXACTLY_ONCE)
-                    .flatMap(sink -> judge(job, sink).stream()))
+        .flatMap(job ->
+            job.sinks().stream()
+                .filter(sink -> sink.guarantee() == CheckpointedJob.Guarantee.EXACTLY_ONCE)
+                .flatMap(sink -> judge(job, sink).stream()))
         .toList();
   }
 

@@ -70,10 +70,9 @@ public final class AcksNotAll implements Rule {
   private static Problem withoutAnswer(Weakness weakness, KafkaApplication application) {
     return offsetRead(weakness, application)
         .map(read -> withoutOffset(weakness, read))
-        .or(
-            () ->
-                ExactlyOnceClaim.of(weakness.producer().client().module(), application)
-                    .map(claim -> againstClaim(weakness, claim)))
+        .or(() ->
+            ExactlyOnceClaim.of(weakness.producer().client().module(), application)
+                .map(claim -> againstClaim(weakness, claim)))
         .orElseGet(() -> problem(weakness, Severity.WARNING, SILENT_LOSS));
   }
 

@@ -41,19 +41,18 @@ public final class BlankTransactionalId implements Rule {
     return producer
         .stated(Keys.TRANSACTIONAL_ID)
         .filter(id -> id.text().isEmpty())
-        .map(
-            id ->
-                producer
-                    .problem(
-                        id,
-                        Severity.ERROR,
-                        "%s is empty%s."
-                            .formatted(
-                                id.setting().spelling(),
-                                id.variable().map(" unless %s is set"::formatted).orElse("")))
-                    .withWhy("Creating the producer fails with a ConfigException.")
-                    .withFix(
-                        "Use an id that is unique to each instance, or omit the key if the producer"
-                            + " uses no transactions."));
+        .map(id ->
+            producer
+                .problem(
+                    id,
+                    Severity.ERROR,
+                    "%s is empty%s."
+                        .formatted(
+                            id.setting().spelling(),
+                            id.variable().map(" unless %s is set"::formatted).orElse("")))
+                .withWhy("Creating the producer fails with a ConfigException.")
+                .withFix(
+                    "Use an id that is unique to each instance, or omit the key if the producer"
+                        + " uses no transactions."));
   }
 }

@@ -28,27 +28,21 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
   static Stream<Problem> againstTransactions(KafkaApplication application) {
     return all(application)
         .filter(each -> each.producer.isTransactional())
-        .flatMap(
-            each ->
-                each.producer.transactionalId().stream()
-                    .map(
-                        id ->
-                            each.conflict(
-                                id.site(), each.message(" on a transactional producer"))));
+        .flatMap(each ->
+            each.producer.transactionalId().stream()
+                .map(id -> each.conflict(id.site(), each.message(" on a transactional producer"))));
   }
 
   /** Returns the producers that ask for idempotence, which Kafka refuses to create. */
   static Stream<Problem> againstIdempotence(KafkaApplication application) {
     return all(application)
         .filter(each -> !each.producer.mayBeTransactional())
-        .flatMap(
-            each ->
-                each.idempotence().stream()
-                    .map(
-                        on ->
-                            each.conflict(
-                                on.setting().site(),
-                                each.message(", which conflicts with enable.idempotence=true"))));
+        .flatMap(each ->
+            each.idempotence().stream()
+                .map(on ->
+                    each.conflict(
+                        on.setting().site(),
+                        each.message(", which conflicts with enable.idempotence=true"))));
   }
 
   /** Returns the producers that run and can lose records. Those of a module share one cause. */
@@ -62,15 +56,13 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
 
   private static Stream<DefaultAcks> all(KafkaApplication application) {
     return ConfiguredClient.producers(application).stream()
-        .filter(
-            producer ->
-                application.effective(producer.client(), producer.config(), Keys.ACKS)
-                    instanceof Effective.DefaultApplies)
-        .flatMap(
-            producer ->
-                producer.config().frameworkDefaults().stream()
-                    .filter(each -> each.key().equals(Keys.ACKS) && each.value().equals("1"))
-                    .map(each -> new DefaultAcks(producer, each)));
+        .filter(producer ->
+            application.effective(producer.client(), producer.config(), Keys.ACKS)
+                instanceof Effective.DefaultApplies)
+        .flatMap(producer ->
+            producer.config().frameworkDefaults().stream()
+                .filter(each -> each.key().equals(Keys.ACKS) && each.value().equals("1"))
+                .map(each -> new DefaultAcks(producer, each)));
   }
 
   private Optional<Stated> idempotence() {
@@ -113,9 +105,8 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
     return producer
         .config()
         .ignoredSetting(Keys.ACKS)
-        .map(
-            ignored ->
-                explained.withRelated(ignored.setting().site(), "does not reach the producer"))
+        .map(ignored ->
+            explained.withRelated(ignored.setting().site(), "does not reach the producer"))
         .orElse(explained);
   }
 
@@ -130,11 +121,8 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
             .withFix(producer.set(Keys.ACKS, "all").text())
             .withIntent(intent());
     return dependency()
-        .map(
-            step ->
-                problem
-                    .withSeverity(Severity.WARNING)
-                    .withRelated(step.site(), step.kind().clause()))
+        .map(step ->
+            problem.withSeverity(Severity.WARNING).withRelated(step.site(), step.kind().clause()))
         .orElseGet(() -> problem.withSeverity(Severity.INFO));
   }
 }

@@ -24,13 +24,12 @@ record ExactlyOnceClaim(Site site, String label) {
         .filter(transaction -> belongsTo(module, transaction))
         .map(transaction -> new ExactlyOnceClaim(transaction.begin(), transaction.kind().phrase()))
         .findFirst()
-        .or(
-            () ->
-                application.streams().applications().stream()
-                    .filter(streams -> streams.module().equals(module))
-                    .flatMap(streams -> guarantee(streams, application).stream())
-                    .map(set -> new ExactlyOnceClaim(set.site(), "asks for exactly-once"))
-                    .findFirst());
+        .or(() ->
+            application.streams().applications().stream()
+                .filter(streams -> streams.module().equals(module))
+                .flatMap(streams -> guarantee(streams, application).stream())
+                .map(set -> new ExactlyOnceClaim(set.site(), "asks for exactly-once"))
+                .findFirst());
   }
 
   private static boolean belongsTo(ApplicationModule module, TransactionScope transaction) {

@@ -56,9 +56,8 @@ public final class IdempotenceLost implements Rule {
     // Idempotence with too many requests in flight would keep the producer from starting.
     String first =
         Weakness.inFlight(producer)
-            .map(
-                limit ->
-                    SettingFix.change(limit.setting(), Weakness.MOST_IN_FLIGHT).text(" first. "))
+            .map(limit ->
+                SettingFix.change(limit.setting(), Weakness.MOST_IN_FLIGHT).text(" first. "))
             .orElse("");
     return problem
         .withFix(first + weakness.fix())

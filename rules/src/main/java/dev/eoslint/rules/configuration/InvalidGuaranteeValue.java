@@ -88,13 +88,9 @@ public final class InvalidGuaranteeValue implements Rule {
             .withFix(fix(stated, domain));
     String key = stated.setting().key();
     return Spelling.meantValue(stated.text(), domain.words())
-        .flatMap(
-            meant ->
-                Activation.of(
-                    FixIntent.set(client.client(), client.config(), key, meant),
-                    client,
-                    key,
-                    meant))
+        .flatMap(meant ->
+            Activation.of(
+                FixIntent.set(client.client(), client.config(), key, meant), client, key, meant))
         .map(problem::withIntent)
         .orElse(problem);
   }

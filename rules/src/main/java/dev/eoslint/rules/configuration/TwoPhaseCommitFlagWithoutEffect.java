@@ -51,11 +51,10 @@ public final class TwoPhaseCommitFlagWithoutEffect implements Rule {
     return producer
         .stated(Keys.TWO_PHASE_COMMIT)
         .filter(flag -> flag.is(true))
-        .map(
-            flag ->
-                timeout(producer)
-                    .map(timeout -> rejected(producer, flag, timeout))
-                    .orElseGet(() -> withoutEffect(producer, flag)));
+        .map(flag ->
+            timeout(producer)
+                .map(timeout -> rejected(producer, flag, timeout))
+                .orElseGet(() -> withoutEffect(producer, flag)));
   }
 
   /** Clients without the key have nothing against the timeout. */

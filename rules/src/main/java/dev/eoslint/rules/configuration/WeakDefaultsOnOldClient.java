@@ -105,9 +105,8 @@ public final class WeakDefaultsOnOldClient implements Rule {
   private static boolean isOf(ConfiguredClient producer, DeliveryDependency step) {
     return step.producer()
         .map(producer.creation()::equals)
-        .orElseGet(
-            () ->
-                producer.client().framework().managesClients()
-                    && producer.client().module().contains(step.send().file()));
+        .orElseGet(() ->
+            producer.client().framework().managesClients()
+                && producer.client().module().contains(step.send().file()));
   }
 }

@@ -55,13 +55,12 @@ public final class AsyncCommitWithoutFinalSync implements Rule {
       Consumer consumer, ConsumerCommit asynchronous, PlainConsuming consuming) {
     return consuming.commits().stream()
         .filter(ConsumerCommit::waits)
-        .anyMatch(
-            commit ->
-                commit.site().file().equals(asynchronous.site().file())
-                    || commit
-                        .consumer()
-                        .map(other -> other.creation().equals(consumer.creation()))
-                        .orElse(true));
+        .anyMatch(commit ->
+            commit.site().file().equals(asynchronous.site().file())
+                || commit
+                    .consumer()
+                    .map(other -> other.creation().equals(consumer.creation()))
+                    .orElse(true));
   }
 
   private static Problem problem(ConsumerCommit commit, Consumer consumer) {

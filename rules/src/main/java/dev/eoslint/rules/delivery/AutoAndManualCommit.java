@@ -47,16 +47,14 @@ public final class AutoAndManualCommit implements Rule {
   private static Optional<Problem> problem(
       ConsumerCommit commit, Consumer consumer, KafkaApplication application) {
     return AutoCommit.of(consumer, application)
-        .map(
-            auto ->
-                Problem.at(
-                        auto.site(),
-                        "Offsets are committed manually, but %s.".formatted(auto.phrase()))
-                    .withWhy(
-                        "The consumer also commits in poll() and close(), even records whose"
-                            + " processing failed.")
-                    .withFix(auto.disable().text())
-                    .withRelated(commit.site(), "the manual commit")
-                    .withRelated(consumer.creation(), "the consumer"));
+        .map(auto ->
+            Problem.at(
+                    auto.site(), "Offsets are committed manually, but %s.".formatted(auto.phrase()))
+                .withWhy(
+                    "The consumer also commits in poll() and close(), even records whose"
+                        + " processing failed.")
+                .withFix(auto.disable().text())
+                .withRelated(commit.site(), "the manual commit")
+                .withRelated(consumer.creation(), "the consumer"));
   }
 }

@@ -22,13 +22,15 @@ final class ManagerFixes {
       @Bean @Primary
       JpaTransactionManager transactionManager(EntityManagerFactory factory) {
         return new JpaTransactionManager(factory);
-      }""";
+      }\
+      """;
   private static final String JDBC_MANAGER =
       """
       @Bean @Primary
       DataSourceTransactionManager transactionManager(DataSource dataSource) {
         return new DataSourceTransactionManager(dataSource);
-      }""";
+      }\
+      """;
 
   private ManagerFixes() {}
 

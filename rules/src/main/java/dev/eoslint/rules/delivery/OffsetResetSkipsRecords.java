@@ -44,14 +44,13 @@ public final class OffsetResetSkipsRecords implements Rule {
       if (!pipeline.consumer().framework().managesClients()) {
         pipeline
             .transaction()
-            .ifPresent(
-                transaction ->
-                    judge(
-                        pipeline.consumer(),
-                        transaction.begin(),
-                        "the transaction that processes the records",
-                        application,
-                        problems));
+            .ifPresent(transaction ->
+                judge(
+                    pipeline.consumer(),
+                    transaction.begin(),
+                    "the transaction that processes the records",
+                    application,
+                    problems));
       }
     }
     for (ConsumerCommit commit : application.plainConsuming().plainCommits()) {

@@ -61,11 +61,10 @@ public final class UncheckedSend implements Rule {
             ProvenHarm.Kind.MARKED_UNSENT);
     List<Problem> problems =
         new ArrayList<>(
-            harms.problems(
-                harm ->
-                    Stream.concat(
-                        ofIgnoredFuture(harm, application),
-                        SendProblems.misleading(application, harm.site()::equals))));
+            harms.problems(harm ->
+                Stream.concat(
+                    ofIgnoredFuture(harm, application),
+                    SendProblems.misleading(application, harm.site()::equals))));
     SendProblems.misleading(application, send -> !harms.isAt(send)).forEach(problems::add);
     return problems;
   }

@@ -27,9 +27,8 @@ record Compensations(List<RetryContext.Compensation> all) {
   SuggestedFix fixFor(Effect call, SuggestedFix usual) {
     boolean paired =
         all.stream()
-            .anyMatch(
-                each ->
-                    each.undo().equals(call.site()) || each.request().site().equals(call.site()));
+            .anyMatch(each ->
+                each.undo().equals(call.site()) || each.request().site().equals(call.site()));
     return paired ? SuggestedFix.of(MOVE) : usual;
   }
 
@@ -48,12 +47,11 @@ record Compensations(List<RetryContext.Compensation> all) {
     // Two requests of a general client, such as a RestTemplate, may well go to different services.
     return !undone.isEmpty()
             && undone.stream()
-                .allMatch(
-                    request ->
-                        request.isUnguarded()
-                            && (request.basis() == Effect.Basis.CODE
-                                || request.basis() == Effect.Basis.IGNORED_KEY)
-                            && request.declarableType().isPresent())
+                .allMatch(request ->
+                    request.isUnguarded()
+                        && (request.basis() == Effect.Basis.CODE
+                            || request.basis() == Effect.Basis.IGNORED_KEY)
+                        && request.declarableType().isPresent())
         ? problem
             .withSeverity(Severity.INFO)
             .withWhy(problem.why() + " It may only undo a request of the same attempt.")

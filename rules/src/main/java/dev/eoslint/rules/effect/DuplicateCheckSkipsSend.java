@@ -88,12 +88,11 @@ public final class DuplicateCheckSkipsSend implements Rule {
     return problem.counterexample().steps().stream()
         .dropWhile(step -> step.kind() != Counterexample.Kind.RECOVERY)
         .map(Counterexample.Step::site)
-        .filter(
-            site ->
-                !site.equals(problem.site())
-                    && application.flows().stream()
-                        .flatMap(flow -> flow.outputs().stream())
-                        .anyMatch(output -> output.site().equals(site)))
+        .filter(site ->
+            !site.equals(problem.site())
+                && application.flows().stream()
+                    .flatMap(flow -> flow.outputs().stream())
+                    .anyMatch(output -> output.site().equals(site)))
         .findFirst()
         .map(send -> problem.withRelated(send, "the retry sends this"))
         .orElse(problem);
@@ -105,12 +104,11 @@ public final class DuplicateCheckSkipsSend implements Rule {
     for (Pipeline pipeline : application.pipelines()) {
       pipeline
           .transaction()
-          .ifPresent(
-              transaction ->
-                  guardedSends(transaction.actions(), harm.site())
-                      .filter(send -> isMarkedFirst(send, transaction))
-                      .map(send -> inTransaction(harm, send, transaction, application))
-                      .forEach(problems::add));
+          .ifPresent(transaction ->
+              guardedSends(transaction.actions(), harm.site())
+                  .filter(send -> isMarkedFirst(send, transaction))
+                  .map(send -> inTransaction(harm, send, transaction, application))
+                  .forEach(problems::add));
       guardedSends(pipeline.actions(), harm.site())
           .filter(send -> send.order() == GuardedSend.Order.BEFORE_SEND)
           .map(send -> withoutTransaction(send, storedOutcome(harm, application)))
@@ -164,11 +162,10 @@ public final class DuplicateCheckSkipsSend implements Rule {
 
   private static Problem withoutTransaction(GuardedSend send, Optional<SuggestedFix> inbox) {
     return inbox
-        .orElseGet(
-            () ->
-                SuggestedFix.of(
-                    "Apply the duplicate check only to the writes outside Kafka, send on every delivery and wait for the result."
-                        + " Deduplicate downstream by event id."))
+        .orElseGet(() ->
+            SuggestedFix.of(
+                "Apply the duplicate check only to the writes outside Kafka, send on every delivery and wait for the result."
+                    + " Deduplicate downstream by event id."))
         .addTo(problem(send))
         .withWhy(
             "The record is marked as processed before the send. After a crash or a failed send, the"

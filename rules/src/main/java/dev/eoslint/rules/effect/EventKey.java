@@ -73,10 +73,8 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
 
   /** Returns the cause that the findings of this flow share. */
   Optional<FixDetails.Cause> cause(String fault) {
-    return flow.map(
-        known ->
-            new FixDetails.Cause(
-                known.entry(), "'%s' %s.".formatted(known.origin().name(), fault)));
+    return flow.map(known ->
+        new FixDetails.Cause(known.entry(), "'%s' %s.".formatted(known.origin().name(), fault)));
   }
 
   private Optional<String> ownRecord(Effect effect) {

@@ -77,11 +77,10 @@ public final class ExternalEffectInTransaction implements Rule, ListenerAdviser 
     for (EvidentTransaction transaction : application.evidentTransactions()) {
       transaction.effects().stream()
           .filter(effect -> !followed.contains(effect.site()))
-          .flatMap(
-              effect ->
-                  EFFECTS
-                      .problem(effect, new EffectFixes(application, /* commitsOffsets= */ false))
-                      .stream())
+          .flatMap(effect ->
+              EFFECTS
+                  .problem(effect, new EffectFixes(application, /* commitsOffsets= */ false))
+                  .stream())
           .forEach(problem -> problems.add(assumedIn(transaction, problem)));
     }
     inCallbacks(application).forEach(problems::add);
@@ -114,17 +113,14 @@ public final class ExternalEffectInTransaction implements Rule, ListenerAdviser 
             .collect(Collectors.toSet());
     return application.flows().stream()
         .filter(Flow::commitsInTransaction)
-        .flatMap(
-            flow ->
-                flow.effects().stream()
-                    .filter(
-                        each ->
-                            isStartedByListener(each.effect(), flow) || isSeenToRun(each, flow)))
+        .flatMap(flow ->
+            flow.effects().stream()
+                .filter(
+                    each -> isStartedByListener(each.effect(), flow) || isSeenToRun(each, flow)))
         .map(Flow.SideEffect::effect)
-        .filter(
-            effect ->
-                effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
-                    && !judged.contains(effect.site()))
+        .filter(effect ->
+            effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+                && !judged.contains(effect.site()))
         .flatMap(
             effect -> IN_CALLBACK.problem(effect, EffectFixes.forRecords(application)).stream());
   }
@@ -142,11 +138,10 @@ public final class ExternalEffectInTransaction implements Rule, ListenerAdviser 
    */
   private static boolean isSeenToRun(Flow.SideEffect effect, Flow flow) {
     return effect.grounds().weaknesses().stream()
-        .anyMatch(
-            weakness ->
-                (weakness.harm() == Grounds.Harm.DUPLICATE
-                        || flow.origin().kind() == Flow.Kind.LISTENER)
-                    && !weakness.counterexample().isEmpty());
+        .anyMatch(weakness ->
+            (weakness.harm() == Grounds.Harm.DUPLICATE
+                    || flow.origin().kind() == Flow.Kind.LISTENER)
+                && !weakness.counterexample().isEmpty());
   }
 
   private static Optional<Problem> problem(

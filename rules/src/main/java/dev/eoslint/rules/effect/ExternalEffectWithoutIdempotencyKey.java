@@ -119,12 +119,11 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
   private static Stream<Problem> calls(Pipeline pipeline, KafkaApplication application) {
     return pipeline.effects().stream()
         .filter(effect -> !effect.kind().oftenMeantAtLeastOnce())
-        .flatMap(
-            effect ->
-                EFFECTS
-                    .problemWithoutTransaction(effect, EffectFixes.forRecords(application))
-                    .map(problem -> problem.withCause(causeOf(effect, problem)))
-                    .stream());
+        .flatMap(effect ->
+            EFFECTS
+                .problemWithoutTransaction(effect, EffectFixes.forRecords(application))
+                .map(problem -> problem.withCause(causeOf(effect, problem)))
+                .stream());
   }
 
   /** A request only stands for another of the same weight. */
@@ -151,9 +150,8 @@ public final class ExternalEffectWithoutIdempotencyKey implements Rule {
       Pipeline pipeline, List<Site> handlers, KafkaApplication application) {
     List<Effect> saves =
         pipeline.effects().stream()
-            .filter(
-                effect ->
-                    effect.kind() == EffectKind.ENTITY || effect.kind() == EffectKind.DOCUMENT)
+            .filter(effect ->
+                effect.kind() == EffectKind.ENTITY || effect.kind() == EffectKind.DOCUMENT)
             .filter(Effect::isUnguarded)
             .toList();
     boolean sideWork =

@@ -79,9 +79,8 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesS
     }
     String listener = key.flow().map(flow -> flow.origin().name()).orElse(call.method());
     id.batchParameter()
-        .ifPresent(
-            batch ->
-                lines.add("// Change the parameter of %s() to: %s".formatted(listener, batch)));
+        .ifPresent(batch ->
+            lines.add("// Change the parameter of %s() to: %s".formatted(listener, batch)));
     id.receivers()
         .forEach(method -> lines.add(EventKey.parameterOf(method, id.record().orElseThrow())));
     for (InboxCall.Joined joined : call.joined().stream().toList()) {

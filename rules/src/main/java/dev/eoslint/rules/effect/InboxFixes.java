@@ -50,11 +50,10 @@ record InboxFixes(EventKey key, KafkaApplication application) {
     boolean outcome = needsOutcome();
     return SuggestedFix.choose(
         inbox().stream()
-            .flatMap(
-                call ->
-                    call.id().stream()
-                        .map(id -> new InboxCode(call, id, key, outcome))
-                        .map(code -> code.fix(remarks(call))))
+            .flatMap(call ->
+                call.id().stream()
+                    .map(id -> new InboxCode(call, id, key, outcome))
+                    .map(code -> code.fix(remarks(call))))
             .toList(),
         inbox().flatMap(InboxCall::obstacle).map(it -> goalDespite(it, outcome)).orElse(goal));
   }
@@ -67,9 +66,8 @@ record InboxFixes(EventKey key, KafkaApplication application) {
     boolean swallowed =
         application
             .hazards(ProvenHarm.class)
-            .anyMatch(
-                harm ->
-                    harm.kind() == ProvenHarm.Kind.SWALLOWED && harm.work().equals(call.site()));
+            .anyMatch(harm ->
+                harm.kind() == ProvenHarm.Kind.SWALLOWED && harm.work().equals(call.site()));
     String next =
         dropsFailedRecords()
             ? "Add a back-off and a dead-letter topic, or a long outage drops the record."
@@ -189,15 +187,13 @@ record InboxFixes(EventKey key, KafkaApplication application) {
     Set<Site> writes =
         key.flow().stream().flatMap(InboxFixes::unguardedWritesOf).collect(Collectors.toSet());
     return application.flows().stream()
-        .filter(
-            flow ->
-                key.flow()
-                        .filter(
-                            own ->
-                                own.entry().equals(flow.entry())
-                                    || own.commitsInTransaction() != flow.commitsInTransaction())
-                        .isEmpty()
-                    && unguardedWritesOf(flow).anyMatch(writes::contains))
+        .filter(flow ->
+            key.flow()
+                    .filter(own ->
+                        own.entry().equals(flow.entry())
+                            || own.commitsInTransaction() != flow.commitsInTransaction())
+                    .isEmpty()
+                && unguardedWritesOf(flow).anyMatch(writes::contains))
         .map(flow -> flow.origin().name())
         .distinct()
         .sorted()
@@ -254,10 +250,9 @@ record InboxFixes(EventKey key, KafkaApplication application) {
     return application
         .hazards(ProvenHarm.class)
         .filter(harm -> harm.kind() == kind)
-        .anyMatch(
-            harm ->
-                key.flow()
-                    .filter(flow -> EffectFixes.starts(flow, harm.path(), harm.site()))
-                    .isPresent());
+        .anyMatch(harm ->
+            key.flow()
+                .filter(flow -> EffectFixes.starts(flow, harm.path(), harm.site()))
+                .isPresent());
   }
 }

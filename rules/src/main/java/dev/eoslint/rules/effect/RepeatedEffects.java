@@ -25,17 +25,15 @@ public record RepeatedEffects(String where, String cause) {
   Optional<Problem> problem(Effect effect, EffectFixes fixes) {
     Optional<Problem> problem =
         effect.isUnguarded() ? Optional.of(unguarded(effect)) : guardedElsewhere(effect);
-    return problem.map(
-        found ->
-            Compensations.of(fixes.application()).fixFor(effect, fixes.of(effect)).addTo(found));
+    return problem.map(found ->
+        Compensations.of(fixes.application()).fixFor(effect, fixes.of(effect)).addTo(found));
   }
 
   /** Returns the same for code outside of Kafka transactions, where less may be at stake. */
   public Optional<Problem> problemWithoutTransaction(Effect effect, EffectFixes fixes) {
     return problem(effect, fixes)
-        .map(
-            problem ->
-                problem.withMitigationIf(SideWork.of(effect).isPresent(), Mitigation.SIDE_WORK))
+        .map(problem ->
+            problem.withMitigationIf(SideWork.of(effect).isPresent(), Mitigation.SIDE_WORK))
         .map(problem -> seemsRepeatable(effect) ? problem.withSeverity(Severity.INFO) : problem);
   }
 
@@ -97,16 +95,15 @@ public record RepeatedEffects(String where, String cause) {
     return guards.stream()
         .findFirst()
         .flatMap(IdempotencyEvidence::domain)
-        .map(
-            store ->
-                Problem.at(
-                        effect.site(),
-                        "%s is deduplicated in another system, %s."
-                            .formatted(subject(effect), store.phrase()))
-                    .withWhy(
-                        "The two systems do not commit together, so a crash between them loses the"
-                            + " write or repeats it.")
-                    .withSeverity(Severity.INFO))
+        .map(store ->
+            Problem.at(
+                    effect.site(),
+                    "%s is deduplicated in another system, %s."
+                        .formatted(subject(effect), store.phrase()))
+                .withWhy(
+                    "The two systems do not commit together, so a crash between them loses the"
+                        + " write or repeats it.")
+                .withSeverity(Severity.INFO))
         .map(problem -> explained(problem, effect, guards));
   }
 

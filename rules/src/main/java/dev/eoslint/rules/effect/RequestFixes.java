@@ -41,10 +41,10 @@ record RequestFixes(EventKey key, Effect request) {
       case "RestTemplate", "RestOperations" ->
           Optional.of(
               """
-          // Send them as new HttpEntity<>(body, %1$s), or set it on the headers that you have
-          HttpHeaders %1$s = new HttpHeaders();
-          %1$s.set%2$s;
-          """
+              // Send them as new HttpEntity<>(body, %1$s), or set it on the headers that you have
+              HttpHeaders %1$s = new HttpHeaders();
+              %1$s.set%2$s;
+              """
                   .formatted(new CallVariables(key, request).name("keyHeaders"), arguments));
       case "RestClient", "WebClient", "HttpClient", "OkHttpClient" ->
           Optional.of(".header" + arguments);
@@ -58,13 +58,12 @@ record RequestFixes(EventKey key, Effect request) {
       default ->
           key.callOf(request)
               .filter(FixContext.Call::mappedBySpring)
-              .map(
-                  any ->
-                      """
-          // Add to %s: @RequestHeader("Idempotency-Key") String idempotencyKey, and pass
-          %s
-          """
-                          .formatted(call, key.at(request)));
+              .map(any ->
+                  """
+                  // Add to %s: @RequestHeader("Idempotency-Key") String idempotencyKey, and pass
+                  %s
+                  """
+                      .formatted(call, key.at(request)));
     };
   }
 }

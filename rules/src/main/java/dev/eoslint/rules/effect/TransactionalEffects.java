@@ -31,11 +31,10 @@ public record TransactionalEffects(RepeatedEffects wording) {
             : effect.isUnguarded() ? wording.problem(effect, fixes) : unproven(effect, fixes);
     return problem
         .map(found -> weighed(found, effect))
-        .or(
-            () ->
-                Optional.of(effect)
-                    .filter(Effect::failsOnRetry)
-                    .map(insert -> fixes.ofRejectedInsert(insert).addTo(rejectedRetry(insert))));
+        .or(() ->
+            Optional.of(effect)
+                .filter(Effect::failsOnRetry)
+                .map(insert -> fixes.ofRejectedInsert(insert).addTo(rejectedRetry(insert))));
   }
 
   /**
@@ -68,15 +67,11 @@ public record TransactionalEffects(RepeatedEffects wording) {
   private Optional<Problem> guarded(Effect effect, EffectFixes fixes) {
     return pastCheck(effect, Kind.LATER_FAILURE, "is repeated if a later call fails", fixes)
         .or(() -> wording.problem(effect, fixes))
-        .or(
-            () ->
-                pastCheck(
-                        effect,
-                        Kind.UNCONFIRMED_CHECK,
-                        "may be repeated in spite of its check",
-                        fixes)
-                    .or(() -> pastCheck(effect, Kind.LATE_MARK, "is repeated after a crash", fixes))
-                    .map(problem -> problem.withSeverity(Severity.INFO)));
+        .or(() ->
+            pastCheck(
+                    effect, Kind.UNCONFIRMED_CHECK, "may be repeated in spite of its check", fixes)
+                .or(() -> pastCheck(effect, Kind.LATE_MARK, "is repeated after a crash", fixes))
+                .map(problem -> problem.withSeverity(Severity.INFO)));
   }
 
   /**
@@ -131,26 +126,23 @@ public record TransactionalEffects(RepeatedEffects wording) {
 
   private Optional<Problem> pastCheck(Effect effect, Kind flaw, String fault, EffectFixes fixes) {
     return effect.evidence().stream()
-        .filter(
-            each ->
-                each.kind() == flaw
-                    && (effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
-                        || assumption(effect.basis()).isPresent()))
+        .filter(each ->
+            each.kind() == flaw
+                && (effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+                    || assumption(effect.basis()).isPresent()))
         .findFirst()
-        .map(
-            found ->
-                RepeatedEffects.explained(
-                    Problem.at(
-                            effect.site(),
-                            wording.message(RepeatedEffects.subject(effect), effect, fault))
-                        .withWhy("%s, and %s.".formatted(wording.cause(), found.description())),
-                    effect,
-                    effect.evidence()))
-        .map(
-            problem ->
-                Compensations.of(fixes.application())
-                    .fixFor(effect, fixes.besideCheck(effect, flaw))
-                    .addTo(problem));
+        .map(found ->
+            RepeatedEffects.explained(
+                Problem.at(
+                        effect.site(),
+                        wording.message(RepeatedEffects.subject(effect), effect, fault))
+                    .withWhy("%s, and %s.".formatted(wording.cause(), found.description())),
+                effect,
+                effect.evidence()))
+        .map(problem ->
+            Compensations.of(fixes.application())
+                .fixFor(effect, fixes.besideCheck(effect, flaw))
+                .addTo(problem));
   }
 
   private Optional<Problem> unproven(Effect effect, EffectFixes fixes) {
@@ -168,17 +160,15 @@ public record TransactionalEffects(RepeatedEffects wording) {
             ? "may not be idempotent"
             : "is not shown to be idempotent";
     return assumption(effect.basis())
-        .map(
-            assumption ->
-                Problem.at(effect.site(), wording.message(subject, effect, fault))
-                    .withWhy(
-                        "%s%s, and a retry repeats it. %s"
-                            .formatted(flaw, wording.cause(), assumption)))
-        .map(
-            problem ->
-                Compensations.of(fixes.application())
-                    .fixFor(effect, usualFix(effect, fixes))
-                    .addTo(RepeatedEffects.explained(problem, effect, effect.evidence())));
+        .map(assumption ->
+            Problem.at(effect.site(), wording.message(subject, effect, fault))
+                .withWhy(
+                    "%s%s, and a retry repeats it. %s"
+                        .formatted(flaw, wording.cause(), assumption)))
+        .map(problem ->
+            Compensations.of(fixes.application())
+                .fixFor(effect, usualFix(effect, fixes))
+                .addTo(RepeatedEffects.explained(problem, effect, effect.evidence())));
   }
 
   private static Optional<String> assumption(Basis basis) {

@@ -19,11 +19,10 @@ public final class ContainerDefaults {
     return application
         .hazards(ContainerDefault.class)
         .filter(hazard -> hazard.behavior() == behavior)
-        .flatMap(
-            hazard ->
-                application.flows().stream()
-                    .filter(flow -> flow.entry().equals(hazard.listener()))
-                    .map(flow -> problem(hazard, flow)))
+        .flatMap(hazard ->
+            application.flows().stream()
+                .filter(flow -> flow.entry().equals(hazard.listener()))
+                .map(flow -> problem(hazard, flow)))
         .toList();
   }
 

@@ -41,14 +41,12 @@ final class HarmFixes {
                   .map(any -> "Process the record on the thread that receives it.");
           case UNPROCESSED ->
               flow.filter(it -> it.origin().kind() == Flow.Kind.LISTENER)
-                  .map(
-                      any ->
-                          "Throw an exception instead of skipping the record, or keep the record elsewhere first.");
+                  .map(any ->
+                      "Throw an exception instead of skipping the record, or keep the record elsewhere first.");
           case COMMIT_AFTER_FAILURE ->
               flow.filter(this::hasNoAutoCommit)
-                  .map(
-                      any ->
-                          "Commit only after the records have been processed, not in cleanup code.");
+                  .map(any ->
+                      "Commit only after the records have been processed, not in cleanup code.");
           case EARLY_COMMIT ->
               flow.filter(it -> it.origin().kind() == Flow.Kind.TOPOLOGY)
                   .map(any -> "Finish the work before the processor returns.");

@@ -88,11 +88,10 @@ public final class ListenerProblems {
                     Flow::entry, ListenerProblems::applicationOf, (first, next) -> first));
     return problems.stream()
         .sorted(Comparator.comparing(Problem::site))
-        .map(
-            problem ->
-                Optional.ofNullable(listeners.get(problem.site()))
-                    .map(owner -> problem.withCause(List.of(owner, problem.message())))
-                    .orElse(problem))
+        .map(problem ->
+            Optional.ofNullable(listeners.get(problem.site()))
+                .map(owner -> problem.withCause(List.of(owner, problem.message())))
+                .orElse(problem))
         .toList();
   }
 
@@ -162,20 +161,17 @@ public final class ListenerProblems {
             + " again.";
     return Optional.of(ack.other())
         .filter(any -> ack.kind() == ProvenHarm.Kind.COMMIT_IN_DATABASE_TRANSACTION)
-        .map(
-            begin ->
-                new HazardText(
-                        "Offset is committed while the database transaction is still open.",
-                        why,
-                        "Move the transaction into a method of another bean, and acknowledge after"
-                            + " it has returned.")
-                    .at(ack)
-                    .withRelated(begin, "opens the database transaction"))
-        .orElseGet(
-            () ->
-                new HazardText(
-                        "Record is acknowledged before it is processed.", why, ACKNOWLEDGE_LAST)
-                    .at(ack))
+        .map(begin ->
+            new HazardText(
+                    "Offset is committed while the database transaction is still open.",
+                    why,
+                    "Move the transaction into a method of another bean, and acknowledge after"
+                        + " it has returned.")
+                .at(ack)
+                .withRelated(begin, "opens the database transaction"))
+        .orElseGet(() ->
+            new HazardText("Record is acknowledged before it is processed.", why, ACKNOWLEDGE_LAST)
+                .at(ack))
         .withRelated(ack.work(), "processes the record")
         .withMitigationIf(ack.stake() == ProvenHarm.Stake.DELIBERATE, Mitigation.DELIBERATE);
   }

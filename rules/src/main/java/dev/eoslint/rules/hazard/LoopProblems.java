@@ -31,13 +31,12 @@ final class LoopProblems {
       for (ProvenHarm harm : harms) {
         harm.context(HarmContext.Loop.class)
             .filter(context -> context.isAt(loop.poll(), loop.consumer()))
-            .flatMap(
-                context ->
-                    problem(
-                        harm.in(context, retries.wordsFor(harm)),
-                        context,
-                        loop,
-                        AutoCommit.of(loop.consumer(), application)))
+            .flatMap(context ->
+                problem(
+                    harm.in(context, retries.wordsFor(harm)),
+                    context,
+                    loop,
+                    AutoCommit.of(loop.consumer(), application)))
             .ifPresent(problem -> problems.putIfAbsent(harm.site(), problem));
       }
     }
@@ -99,10 +98,9 @@ final class LoopProblems {
             .withRelated(loop.poll(), "the next poll, which commits");
     return auto.setting()
         .map(setting -> problem.withRelated(setting.site(), "turns auto-commit on"))
-        .orElseGet(
-            () ->
-                problem.withRelated(
-                    loop.consumer().creation(), "the consumer, with auto-commit by default"))
+        .orElseGet(() ->
+            problem.withRelated(
+                loop.consumer().creation(), "the consumer, with auto-commit by default"))
         .withPath(failure.path());
   }
 

@@ -45,19 +45,16 @@ public final class ProvenHarms {
     harms.stream()
         .filter(harm -> !harm.isSelfEvident())
         .sorted(
-            Comparator.comparing(
-                    (ProvenHarm harm) ->
-                        harm.evidence().isPresent() || harm.stake() == ProvenHarm.Stake.SLIGHT)
+            Comparator.comparing((ProvenHarm harm) ->
+                    harm.evidence().isPresent() || harm.stake() == ProvenHarm.Stake.SLIGHT)
                 .thenComparing(ProvenHarm::stake)
                 .thenComparing(harm -> !harm.assumption().isEmpty())
-                .thenComparing(
-                    harm ->
-                        harm.evidence()
-                            .map(EvidenceTable::severityOf)
-                            .equals(Optional.of(Severity.INFO))))
-        .forEach(
-            harm ->
-                weighedBySite.computeIfAbsent(harm.site(), first -> new ArrayList<>()).add(harm));
+                .thenComparing(harm ->
+                    harm.evidence()
+                        .map(EvidenceTable::severityOf)
+                        .equals(Optional.of(Severity.INFO))))
+        .forEach(harm ->
+            weighedBySite.computeIfAbsent(harm.site(), first -> new ArrayList<>()).add(harm));
   }
 
   /** Returns their problems, each in the words of its context. */
@@ -87,10 +84,9 @@ public final class ProvenHarms {
     weighedBySite.values().stream()
         .map(same -> same.get(0))
         .filter(harm -> !worded.contains(harm.site()))
-        .map(
-            harm ->
-                HarmTexts.problem(harm, ownFix.apply(harm).or(() -> fixes.of(harm)))
-                    .withPath(harm.path()))
+        .map(harm ->
+            HarmTexts.problem(harm, ownFix.apply(harm).or(() -> fixes.of(harm)))
+                .withPath(harm.path()))
         .forEach(problems::add);
     RetryFixes retries = RetryFixes.of(application);
     return withCauses(

@@ -45,18 +45,17 @@ public record RetryFixes(List<RetryContext> contexts) {
     return contexts.stream()
         .flatMap(context -> Stream.ofNullable(context.removals().get(lookup)))
         .findFirst()
-        .map(
-            removal ->
-                Problem.at(
-                        harm.site(),
-                        "A retry skips %s, because the first attempt has removed the entry that it looks up."
-                            .formatted(work))
-                    .withWhy(
-                        "A failure does not put the entry back, so the record is committed without its output.")
-                    .withFix(
-                        "Only read the entry here, and remove it once the record is committed, as in a listener on the output topic. An entry of a cache can expire instead.")
-                    .withRelated(lookup, "looks the entry up")
-                    .withRelated(removal, "removes the entry")
-                    .withPath(harm.path()));
+        .map(removal ->
+            Problem.at(
+                    harm.site(),
+                    "A retry skips %s, because the first attempt has removed the entry that it looks up."
+                        .formatted(work))
+                .withWhy(
+                    "A failure does not put the entry back, so the record is committed without its output.")
+                .withFix(
+                    "Only read the entry here, and remove it once the record is committed, as in a listener on the output topic. An entry of a cache can expire instead.")
+                .withRelated(lookup, "looks the entry up")
+                .withRelated(removal, "removes the entry")
+                .withPath(harm.path()));
   }
 }

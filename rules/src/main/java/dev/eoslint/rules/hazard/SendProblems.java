@@ -54,12 +54,11 @@ public final class SendProblems {
               .flatMap(send -> send.handlers().stream())
               .toList();
       same.stream()
-          .flatMap(
-              harm ->
-                  harm
-                      .context(HarmContext.Send.class)
-                      .map(send -> unconfirmed(harm, send, handlers).withCause(causeOf(send, same)))
-                      .stream())
+          .flatMap(harm ->
+              harm
+                  .context(HarmContext.Send.class)
+                  .map(send -> unconfirmed(harm, send, handlers).withCause(causeOf(send, same)))
+                  .stream())
           .findFirst()
           .ifPresent(problems::add);
     }
@@ -125,11 +124,8 @@ public final class SendProblems {
             .at(send, send.topic())
             .withPath(send.path());
     return send.reliance()
-        .map(
-            use ->
-                use.equals(send.site())
-                    ? problem
-                    : problem.withRelated(use, "relies on the result"))
+        .map(use ->
+            use.equals(send.site()) ? problem : problem.withRelated(use, "relies on the result"))
         .orElseGet(() -> problem.withSeverity(Severity.INFO));
   }
 
@@ -137,15 +133,14 @@ public final class SendProblems {
   public static Stream<Problem> settledBeforeCommit(KafkaApplication application) {
     return application
         .hazards(DeliveryHazard.RowSettledBeforeCommit.class)
-        .map(
-            mark ->
-                new HazardText(
-                        "Row is updated or deleted before the Kafka transaction that sends it commits.",
-                        "If the Kafka commit fails, the row counts as sent and its record is lost.",
-                        "Update or delete the row after the Kafka transaction has committed.")
-                    .at(mark)
-                    .withRelated(mark.send(), "sends the row")
-                    .withPath(mark.path()));
+        .map(mark ->
+            new HazardText(
+                    "Row is updated or deleted before the Kafka transaction that sends it commits.",
+                    "If the Kafka commit fails, the row counts as sent and its record is lost.",
+                    "Update or delete the row after the Kafka transaction has committed.")
+                .at(mark)
+                .withRelated(mark.send(), "sends the row")
+                .withPath(mark.path()));
   }
 
   /** Returns the sends that miss their transaction for one of the {@code reasons}. */
@@ -154,11 +149,10 @@ public final class SendProblems {
     return application
         .hazards(StraySend.class)
         .filter(send -> List.of(reasons).contains(send.reason()))
-        .map(
-            send ->
-                stray(send, isOfOtherProducer(send) ? clusters.wordsFor(send) : send.explanation())
-                    .withSeverity(isTelemetry(send.topic()) ? Severity.INFO : Severity.WARNING)
-                    .withPath(send.path()));
+        .map(send ->
+            stray(send, isOfOtherProducer(send) ? clusters.wordsFor(send) : send.explanation())
+                .withSeverity(isTelemetry(send.topic()) ? Severity.INFO : Severity.WARNING)
+                .withPath(send.path()));
   }
 
   private static boolean isOfOtherProducer(StraySend send) {
@@ -214,15 +208,13 @@ public final class SendProblems {
   private static Stream<Problem> unsubscribed(KafkaApplication application) {
     return application
         .hazards(DeliveryHazard.UnsubscribedSend.class)
-        .map(
-            send ->
-                Problem.at(
-                        send.site(),
-                        "Nothing subscribes to the result of this send, so the record is never sent.")
-                    .withWhy(
-                        "A reactive sender only describes the send, which runs on subscription.")
-                    .withFix(
-                        "Return the result or make it part of the chain, so that its subscriber also sees a failure.")
-                    .withPath(send.path()));
+        .map(send ->
+            Problem.at(
+                    send.site(),
+                    "Nothing subscribes to the result of this send, so the record is never sent.")
+                .withWhy("A reactive sender only describes the send, which runs on subscription.")
+                .withFix(
+                    "Return the result or make it part of the chain, so that its subscriber also sees a failure.")
+                .withPath(send.path()));
   }
 }

@@ -40,21 +40,19 @@ public final class HardcodedTransactionalId implements Rule {
     return identities.all().stream()
         .filter(each -> each.identity().unresolved() && !identities.isShared(each))
         .filter(each -> !each.producer().framework().managesClients())
-        .filter(
-            each ->
-                each.producer().configs().stream()
-                    .allMatch(config -> !config.mentions("config.providers")))
-        .map(
-            each ->
-                Problem.at(
-                        each.identity().site(),
-                        "Nothing is seen to replace the placeholder in this transactional id.")
-                    .withSeverity(Severity.INFO)
-                    .withWhy(
-                        "The code loads the file as it is. Unless a start script fills it in, all"
-                            + " instances have the same id and fence each other.")
-                    .withFix("Append the unique part in code instead: " + IdSuffix.HOST_IN_JAVA)
-                    .withRelated(each.producer().creation(), "the producer"));
+        .filter(each ->
+            each.producer().configs().stream()
+                .allMatch(config -> !config.mentions("config.providers")))
+        .map(each ->
+            Problem.at(
+                    each.identity().site(),
+                    "Nothing is seen to replace the placeholder in this transactional id.")
+                .withSeverity(Severity.INFO)
+                .withWhy(
+                    "The code loads the file as it is. Unless a start script fills it in, all"
+                        + " instances have the same id and fence each other.")
+                .withFix("Append the unique part in code instead: " + IdSuffix.HOST_IN_JAVA)
+                .withRelated(each.producer().creation(), "the producer"));
   }
 
   private static Stream<Problem> constants(Identities identities, KafkaApplication application) {
@@ -63,17 +61,16 @@ public final class HardcodedTransactionalId implements Rule {
         .filter(each -> !identities.isShared(each))
         .filter(each -> identities.reusedBy(each).isEmpty())
         .filter(each -> identities.reusedByPeers(each).isEmpty())
-        .flatMap(
-            each ->
-                each.isOfJob()
-                    ? JobPrefixes.constant(each, application).stream()
-                    : Stream.of(
-                        PerInstanceId.offer(
-                            problem(each, identities, application)
-                                .withSeverity(severity(each, identities)),
-                            each,
-                            identities,
-                            application)));
+        .flatMap(each ->
+            each.isOfJob()
+                ? JobPrefixes.constant(each, application).stream()
+                : Stream.of(
+                    PerInstanceId.offer(
+                        problem(each, identities, application)
+                            .withSeverity(severity(each, identities)),
+                        each,
+                        identities,
+                        application)));
   }
 
   /**

@@ -43,11 +43,8 @@ final class Identities {
     this.peers = application.peers();
     application
         .producers()
-        .forEach(
-            producer ->
-                producer
-                    .identities()
-                    .forEach(identity -> all.add(new Identified(producer, identity))));
+        .forEach(producer ->
+            producer.identities().forEach(identity -> all.add(new Identified(producer, identity))));
     all.sort(Comparator.comparing(each -> each.identity().site()));
     this.shared =
         TwinProducers.among(all.stream().filter(Identified::isConstantInProcess).toList());
@@ -95,17 +92,14 @@ final class Identities {
     private boolean isUsedInProduction() {
       return configsWith(identity).findAny().isEmpty()
           || SettingResolver.idsOf(producer, identity)
-              .filter(
-                  id ->
-                      Environments.inProduction(producer, Keys.TRANSACTIONAL_ID)
-                          .contains(id.config()))
-              .anyMatch(
-                  id ->
-                      id.setting()
-                          .orElseThrow()
-                          .value()
-                          .variables()
-                          .containsAll(identity.value().variables()));
+              .filter(id ->
+                  Environments.inProduction(producer, Keys.TRANSACTIONAL_ID).contains(id.config()))
+              .anyMatch(id ->
+                  id.setting()
+                      .orElseThrow()
+                      .value()
+                      .variables()
+                      .containsAll(identity.value().variables()));
     }
 
     /** Returns whether every producer of one process that sets it so has the same identity. */
@@ -187,10 +181,9 @@ final class Identities {
   /** Returns the identities of the same module that equal this one, itself included. */
   List<Identified> equalTo(Identified identified) {
     return all.stream()
-        .filter(
-            each ->
-                each.module().equals(identified.module())
-                    && each.identity().value().sameMeaning(identified.identity().value()))
+        .filter(each ->
+            each.module().equals(identified.module())
+                && each.identity().value().sameMeaning(identified.identity().value()))
         .toList();
   }
 
@@ -247,9 +240,8 @@ final class Identities {
             .filter(other -> isAnotherService(other.module(), identified.module()))
             .filter(other -> !Environments.isOnlyShown(other.module()))
             .filter(other -> bothCreate(other, identified))
-            .filter(
-                other ->
-                    !TwinProducers.onDifferentClusters(other.producer(), identified.producer()))
+            .filter(other ->
+                !TwinProducers.onDifferentClusters(other.producer(), identified.producer()))
             .findFirst();
   }
 
@@ -267,10 +259,9 @@ final class Identities {
   private Optional<Identified> reusedByJob(Identified identified) {
     return byText.getOrDefault(identified.constant(), List.of()).stream()
         .filter(other -> other.isOfJob() && !isShared(other))
-        .filter(
-            other ->
-                !Environments.isOnlyShown(other.module())
-                    && !Environments.isOnlyShown(identified.module()))
+        .filter(other ->
+            !Environments.isOnlyShown(other.module())
+                && !Environments.isOnlyShown(identified.module()))
         .filter(
             other -> !TwinProducers.onDifferentClusters(other.producer(), identified.producer()))
         .filter(other -> areOfDifferentJobs(other, identified))

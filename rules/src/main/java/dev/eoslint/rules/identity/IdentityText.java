@@ -88,11 +88,10 @@ final class IdentityText {
     all.stream()
         .flatMap(each -> each.definition().stream())
         .findFirst()
-        .ifPresent(
-            place ->
-                text.append(
-                    "The only definition, at %s:%s, is assumed to apply. "
-                        .formatted(fileName(place), place.startLine())));
+        .ifPresent(place ->
+            text.append(
+                "The only definition, at %s:%s, is assumed to apply. "
+                    .formatted(fileName(place), place.startLine())));
     return text.toString();
   }
 

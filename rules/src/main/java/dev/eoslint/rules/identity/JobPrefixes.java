@@ -44,19 +44,17 @@ final class JobPrefixes {
                     application)
                 .withFix("Let each job pass a prefix of its own.")
                 .withSeverity(Severity.INFO))
-        .filter(
-            any ->
-                !isBesideMain(sink, application)
-                    && sink.identity().value().origins().stream().allMatch(Site::isInCode));
+        .filter(any ->
+            !isBesideMain(sink, application)
+                && sink.identity().value().origins().stream().allMatch(Site::isInCode));
   }
 
   /** A helper in the file of a job belongs to that job. */
   private static boolean isBesideMain(Identities.Identified sink, KafkaApplication application) {
     return application.producers().stream()
-        .anyMatch(
-            other ->
-                !other.programs().isEmpty()
-                    && other.creation().file().equals(sink.producer().creation().file()));
+        .anyMatch(other ->
+            !other.programs().isEmpty()
+                && other.creation().file().equals(sink.producer().creation().file()));
   }
 
   /** Returns the problem of a prefix that two sinks of one job have. */
@@ -93,10 +91,9 @@ final class JobPrefixes {
         .withWhy(victims + " " + HARM)
         .withFix(
             defaulted
-                .map(
-                    each ->
-                        "Add %s, unique on the cluster and stable across restarts."
-                            .formatted(each.spelling().prefix()))
+                .map(each ->
+                    "Add %s, unique on the cluster and stable across restarts."
+                        .formatted(each.spelling().prefix()))
                 .orElse(OWN_PREFIX))
         .withRelated(sink.producer().creation(), "the sink");
   }
@@ -105,10 +102,9 @@ final class JobPrefixes {
       Identities.Identified sink, KafkaApplication application) {
     return application.jobs().stream()
         .flatMap(job -> job.sinks().stream())
-        .filter(
-            each ->
-                each.creation().equals(sink.producer().creation())
-                    && each.site().equals(sink.identity().site()))
+        .filter(each ->
+            each.creation().equals(sink.producer().creation())
+                && each.site().equals(sink.identity().site()))
         .filter(each -> each.prefix() == CheckpointedJob.Prefix.SHARED_DEFAULT)
         .findFirst();
   }

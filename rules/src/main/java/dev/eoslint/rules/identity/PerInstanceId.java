@@ -77,15 +77,14 @@ final class PerInstanceId {
     }
     return twins.stream()
         .filter(each -> each.identity().site().equals(identified.identity().site()))
-        .map(
-            each -> {
-              IdSuffix suffix =
-                  IdSuffix.of(each, identities)
-                      .withNumber(places.indexOf(each.identity().assignment()) + 1);
-              return FixIntent.of(
-                      "Give each producer of each instance its own id", suffix.appendTo(each))
-                  .withRisk(risk(suffix));
-            })
+        .map(each -> {
+          IdSuffix suffix =
+              IdSuffix.of(each, identities)
+                  .withNumber(places.indexOf(each.identity().assignment()) + 1);
+          return FixIntent.of(
+                  "Give each producer of each instance its own id", suffix.appendTo(each))
+              .withRisk(risk(suffix));
+        })
         .reduce(FixIntent::and)
         .map(problem::withIntent)
         .orElse(problem);
@@ -99,10 +98,9 @@ final class PerInstanceId {
         .filter(consumer -> consumer.module().equals(identified.module()))
         .flatMap(consumer -> SettingResolver.possible(consumer, Keys.GROUP_ID))
         .map(group -> group.value().origins())
-        .anyMatch(
-            origins ->
-                origins.stream().anyMatch(id::contains)
-                    && !id.contains(origins.get(origins.size() - 1)));
+        .anyMatch(origins ->
+            origins.stream().anyMatch(id::contains)
+                && !id.contains(origins.get(origins.size() - 1)));
   }
 
   /** A suffix in the code would turn transactions on in that profile. */

@@ -55,12 +55,11 @@ public final class RandomTransactionalId implements Rule {
     Identities identities = new Identities(application);
     Set<Site> fenced = producersFencedByGroup(application);
     return identities.all().stream()
-        .flatMap(
-            each ->
-                (randomPart(each.identity()).isPresent()
-                        ? problem(each, fenced, application)
-                        : ofRenamedPods(each, identities, fenced, application))
-                    .stream())
+        .flatMap(each ->
+            (randomPart(each.identity()).isPresent()
+                    ? problem(each, fenced, application)
+                    : ofRenamedPods(each, identities, fenced, application))
+                .stream())
         .toList();
   }
 
@@ -92,10 +91,9 @@ public final class RandomTransactionalId implements Rule {
       Identities.Identified identified, KafkaApplication application) {
     return identified.identity().prefix()
         && application.transactions().stream()
-            .filter(
-                scope ->
-                    scope.producer().map(Producer::module).stream()
-                        .allMatch(identified.module()::equals))
+            .filter(scope ->
+                scope.producer().map(Producer::module).stream()
+                    .allMatch(identified.module()::equals))
             .anyMatch(scope -> scope.kind() == TransactionScope.Kind.LISTENER_CONTAINER);
   }
 
@@ -148,10 +146,8 @@ public final class RandomTransactionalId implements Rule {
     for (TransactionScope scope : application.transactions()) {
       scope
           .producer()
-          .ifPresent(
-              producer ->
-                  fenced.merge(
-                      producer.creation(), commitsWithMetadata(scope), Boolean::logicalAnd));
+          .ifPresent(producer ->
+              fenced.merge(producer.creation(), commitsWithMetadata(scope), Boolean::logicalAnd));
     }
     fenced.values().removeIf(all -> !all);
     return fenced.keySet();
@@ -189,29 +185,26 @@ public final class RandomTransactionalId implements Rule {
   private static boolean reliesOnItsId(
       Identities.Identified identified, KafkaApplication application) {
     return application.transactions().stream()
-        .filter(
-            scope ->
-                scope
-                    .producer()
-                    .map(each -> each.creation().equals(identified.producer().creation()))
-                    .orElseGet(() -> identified.module().contains(scope.begin().file())))
+        .filter(scope ->
+            scope
+                .producer()
+                .map(each -> each.creation().equals(identified.producer().creation()))
+                .orElseGet(() -> identified.module().contains(scope.begin().file())))
         .flatMap(scope -> scope.offsetCommits().stream())
         .map(Action.OffsetCommit::means)
-        .anyMatch(
-            means ->
-                means == Action.Means.TRANSACTION_WITH_GROUP_ID
-                    || means == Action.Means.TRANSACTION_WITH_METADATA_OF_NO_MEMBER);
+        .anyMatch(means ->
+            means == Action.Means.TRANSACTION_WITH_GROUP_ID
+                || means == Action.Means.TRANSACTION_WITH_METADATA_OF_NO_MEMBER);
   }
 
   /** Then the transaction of an instance that died holds nobody up for long. */
   private static boolean endsSoon(Producer producer, KafkaApplication application) {
     return ConfiguredClient.of(producer, application).stream()
-        .allMatch(
-            configured ->
-                configured
-                    .amount(Keys.TRANSACTION_TIMEOUT)
-                    .filter(timeout -> timeout.number() > SHORT)
-                    .isEmpty());
+        .allMatch(configured ->
+            configured
+                .amount(Keys.TRANSACTION_TIMEOUT)
+                .filter(timeout -> timeout.number() > SHORT)
+                .isEmpty());
   }
 
   /** What another file makes random is reported where it does. */

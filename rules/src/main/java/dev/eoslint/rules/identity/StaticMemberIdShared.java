@@ -50,10 +50,8 @@ public final class StaticMemberIdShared implements Rule {
           ids(consumer).forEach(id -> problems.add(problem(id, consumer, several)));
         } else {
           Identities.scaledDeployment(consumer.module(), application)
-              .ifPresent(
-                  scaled ->
-                      constantIds(consumer)
-                          .forEach(id -> problems.add(problem(id, consumer, scaled))));
+              .ifPresent(scaled ->
+                  constantIds(consumer).forEach(id -> problems.add(problem(id, consumer, scaled))));
         }
       }
     }
@@ -77,10 +75,8 @@ public final class StaticMemberIdShared implements Rule {
     List<Setting> ids = ids(consumer);
     boolean constant =
         ids.stream()
-            .allMatch(
-                id ->
-                    !id.conditional()
-                        && id.value().text().filter(text -> !text.isBlank()).isPresent());
+            .allMatch(id ->
+                !id.conditional() && id.value().text().filter(text -> !text.isBlank()).isPresent());
     return constant ? ids : List.of();
   }
 

@@ -34,9 +34,8 @@ public final class TransactionalIdSharedInProcess implements Rule {
     List<Identities.Identified> constant = identities.sharedByReplicas();
     // Without a proof, the rules on constant ids speak of the same line, and they need none.
     return identities.shared().stream()
-        .filter(
-            shared ->
-                shared.several().proof().isComplete() || !constant.contains(shared.identified()))
+        .filter(shared ->
+            shared.several().proof().isComplete() || !constant.contains(shared.identified()))
         .map(shared -> problem(shared, identities, application).withProof(shared.several().proof()))
         .toList();
   }

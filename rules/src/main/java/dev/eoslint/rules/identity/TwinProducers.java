@@ -31,15 +31,14 @@ final class TwinProducers {
       } else {
         twinAmong(earlier, each)
             .filter(twin -> !isReportedFor(twin, each))
-            .ifPresent(
-                twin ->
-                    shared.add(
-                        new Shared(
-                            each,
-                            new Copies.Several(
-                                twin.identity().site(),
-                                "another producer in the application uses the same id",
-                                proofOfTwins(twin, each)))));
+            .ifPresent(twin ->
+                shared.add(
+                    new Shared(
+                        each,
+                        new Copies.Several(
+                            twin.identity().site(),
+                            "another producer in the application uses the same id",
+                            proofOfTwins(twin, each)))));
       }
       earlier.add(each);
     }

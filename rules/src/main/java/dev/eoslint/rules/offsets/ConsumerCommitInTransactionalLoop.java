@@ -69,20 +69,17 @@ public final class ConsumerCommitInTransactionalLoop implements Rule {
       PollingFault.Kind kind, String message, String why, KafkaApplication application) {
     TwoClusters clusters = new TwoClusters(application);
     return application.protocol().pollingFaults(kind).stream()
-        .filter(
-            fault ->
-                kind == PollingFault.Kind.COMMITS_UNCOMMITTED
-                    || !clusters.commitInOrder(fault.other()))
-        .map(
-            fault ->
-                clusters
-                    .ofOffsets(
-                        fault.other(),
-                        "Remove this commit, and commit offsets only with"
-                            + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
-                    .addTo(Problem.at(fault.site(), message))
-                    .withWhy(why)
-                    .withRelated(fault.other(), "the transaction")
-                    .withPath(fault.path()));
+        .filter(fault ->
+            kind == PollingFault.Kind.COMMITS_UNCOMMITTED || !clusters.commitInOrder(fault.other()))
+        .map(fault ->
+            clusters
+                .ofOffsets(
+                    fault.other(),
+                    "Remove this commit, and commit offsets only with"
+                        + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
+                .addTo(Problem.at(fault.site(), message))
+                .withWhy(why)
+                .withRelated(fault.other(), "the transaction")
+                .withPath(fault.path()));
   }
 }

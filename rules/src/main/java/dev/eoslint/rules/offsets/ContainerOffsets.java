@@ -96,22 +96,20 @@ final class ContainerOffsets {
             .filter(made -> transaction.kind() != TransactionScope.Kind.EXECUTE_IN_TRANSACTION);
     Problem problem =
         factory
-            .map(
-                made ->
-                    Problem.at(
-                        made,
-                        "The container factory has no Kafka transaction manager, but its listener"
-                            + " sends in a transaction."))
-            .orElseGet(
-                () ->
-                    Problem.at(
-                        transaction.begin(),
-                        container
-                            .explanation()
-                            .message()
-                            .orElse(
-                                "The listener's offset is not part of this transaction: its container has"
-                                    + " no Kafka transaction manager.")));
+            .map(made ->
+                Problem.at(
+                    made,
+                    "The container factory has no Kafka transaction manager, but its listener"
+                        + " sends in a transaction."))
+            .orElseGet(() ->
+                Problem.at(
+                    transaction.begin(),
+                    container
+                        .explanation()
+                        .message()
+                        .orElse(
+                            "The listener's offset is not part of this transaction: its container has"
+                                + " no Kafka transaction manager.")));
     return problem
         .withWhy(
             "A crash between the transaction commit and the offset commit publishes the"
@@ -159,8 +157,7 @@ final class ContainerOffsets {
   private static boolean isAlwaysNew(TransactionScope transaction, KafkaApplication application) {
     return application.flows().stream()
         .flatMap(flow -> flow.grounds().gaps().stream())
-        .anyMatch(
-            gap ->
-                gap.doubt() == Grounds.Doubt.DUPLICATE && gap.site().equals(transaction.begin()));
+        .anyMatch(gap ->
+            gap.doubt() == Grounds.Doubt.DUPLICATE && gap.site().equals(transaction.begin()));
   }
 }

@@ -127,14 +127,13 @@ public final class GroupIdMissing implements Rule {
     return AutoCommit.in(config, consumer, application)
         .filter(auto -> relevant)
         .flatMap(AutoCommit::setting)
-        .map(
-            setting ->
-                Problem.at(
-                        setting.site(),
-                        "%s is true on a consumer without group.id.".formatted(setting.spelling()))
-                    .withWhy("The KafkaConsumer constructor throws InvalidConfigurationException.")
-                    .withFix(setGroup(consumer).text())
-                    .withRelated(consumer.creation(), "the consumer"));
+        .map(setting ->
+            Problem.at(
+                    setting.site(),
+                    "%s is true on a consumer without group.id.".formatted(setting.spelling()))
+                .withWhy("The KafkaConsumer constructor throws InvalidConfigurationException.")
+                .withFix(setGroup(consumer).text())
+                .withRelated(consumer.creation(), "the consumer"));
   }
 
   private static Optional<Problem> blank(

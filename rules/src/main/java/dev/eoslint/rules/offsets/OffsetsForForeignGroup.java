@@ -60,10 +60,9 @@ public final class OffsetsForForeignGroup implements Rule {
   private static Optional<String> groupOf(Consumer consumer) {
     Set<Optional<String>> groups =
         consumer.configs().stream()
-            .map(
-                config ->
-                    SettingResolver.certain(config, Keys.GROUP_ID)
-                        .flatMap(setting -> setting.value().text()))
+            .map(config ->
+                SettingResolver.certain(config, Keys.GROUP_ID)
+                    .flatMap(setting -> setting.value().text()))
             .collect(Collectors.toSet());
     return groups.size() == 1 ? groups.iterator().next() : Optional.empty();
   }

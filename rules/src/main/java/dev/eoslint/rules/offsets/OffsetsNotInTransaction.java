@@ -65,11 +65,10 @@ public final class OffsetsNotInTransaction implements Rule {
           .filter(transaction -> !sendsOffsetsNearby(transaction, application))
           .filter(transaction -> usesGroup(pipeline.consumer()))
           .filter(transaction -> !clusters.commitInOrder(transaction.begin()))
-          .map(
-              transaction ->
-                  clusters
-                      .ofOffsets(transaction.begin(), SEND_OFFSETS)
-                      .addTo(problem(pipeline, transaction)))
+          .map(transaction ->
+              clusters
+                  .ofOffsets(transaction.begin(), SEND_OFFSETS)
+                  .addTo(problem(pipeline, transaction)))
           .ifPresent(problems::add);
       problems.addAll(ContainerOffsets.problems(pipeline, application));
     }
@@ -102,10 +101,9 @@ public final class OffsetsNotInTransaction implements Rule {
 
   private static boolean isPerhapsInside(ProducerCall call, TransactionScope transaction) {
     return call.before(ProducerState.InTransaction.class).stream()
-        .anyMatch(
-            open ->
-                open.begin().equals(transaction.begin())
-                    && !call.isAlways(ProducerState.InTransaction.class));
+        .anyMatch(open ->
+            open.begin().equals(transaction.begin())
+                && !call.isAlways(ProducerState.InTransaction.class));
   }
 
   /** A consumer whose positions the code keeps itself needs no offsets of a group. */

@@ -40,9 +40,8 @@ public final class SendOffsetsOverloadRemoved implements Rule {
     return application.protocol().offsets().stream()
         .filter(
             offsets -> offsets.group() instanceof GroupReference.GroupId group && !group.passedOn())
-        .filter(
-            offsets ->
-                application.versions().at(offsets.site()).isMinorOrLater(FIRST_WITH_METADATA))
+        .filter(offsets ->
+            application.versions().at(offsets.site()).isMinorOrLater(FIRST_WITH_METADATA))
         .map(offsets -> problem(offsets, application.versions().shownAt(offsets.site())))
         .toList();
   }

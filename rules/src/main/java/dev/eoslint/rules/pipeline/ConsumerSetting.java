@@ -30,17 +30,15 @@ record ConsumerSetting(Consumer owner, Candidate candidate, List<String> assumpt
   static List<ConsumerSetting> of(Consumer reader, String key, KafkaApplication application) {
     boolean isAssumedPipeline =
         application.consuming().assumedPipelines().stream()
-            .anyMatch(
-                pipeline ->
-                    pipeline.consumer().creation().equals(reader.creation())
-                        && pipeline.consumer().module().equals(reader.module()));
+            .anyMatch(pipeline ->
+                pipeline.consumer().creation().equals(reader.creation())
+                    && pipeline.consumer().module().equals(reader.module()));
     return new SettingResolver(application)
         .candidates(reader, key).stream()
             .filter(each -> each.value().isPresent() && !each.has(Doubt.DEPLOYED_PROFILE))
-            .map(
-                each ->
-                    new ConsumerSetting(
-                        each.source().orElse(reader), each, assumptionsOf(each, isAssumedPipeline)))
+            .map(each ->
+                new ConsumerSetting(
+                    each.source().orElse(reader), each, assumptionsOf(each, isAssumedPipeline)))
             .toList();
   }
 

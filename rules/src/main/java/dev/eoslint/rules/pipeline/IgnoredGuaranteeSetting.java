@@ -80,20 +80,18 @@ public final class IgnoredGuaranteeSetting implements Rule {
     for (Client client : clients) {
       client.configs().stream()
           .flatMap(config -> config.settings().stream())
-          .forEach(
-              setting -> {
-                read.add(setting.site());
-                honoured.add(new Request(client.module(), setting.key()));
-              });
+          .forEach(setting -> {
+            read.add(setting.site());
+            honoured.add(new Request(client.module(), setting.key()));
+          });
     }
     List<Problem> problems = new ArrayList<>();
     for (Client client : clients) {
       for (ClientConfig config : client.configs()) {
         config.ignored().stream()
             .filter(ignored -> !read.contains(ignored.setting().site()))
-            .filter(
-                ignored ->
-                    !honoured.contains(new Request(client.module(), ignored.setting().key())))
+            .filter(ignored ->
+                !honoured.contains(new Request(client.module(), ignored.setting().key())))
             .flatMap(ignored -> judge(ignored, client, config, application).stream())
             .forEach(problems::add);
       }
@@ -104,11 +102,10 @@ public final class IgnoredGuaranteeSetting implements Rule {
     }
     application
         .hazards(DeliveryHazard.IneffectiveSetting.class)
-        .map(
-            hazard ->
-                hazard.onlyTunes()
-                    ? INEFFECTIVE.at(hazard).withSeverity(Severity.INFO)
-                    : INEFFECTIVE.at(hazard))
+        .map(hazard ->
+            hazard.onlyTunes()
+                ? INEFFECTIVE.at(hazard).withSeverity(Severity.INFO)
+                : INEFFECTIVE.at(hazard))
         .forEach(problems::add);
     return problems;
   }
@@ -122,11 +119,10 @@ public final class IgnoredGuaranteeSetting implements Rule {
     Set<Site> sites = new HashSet<>();
     Stream.of(new PipelineReadsUncommitted(), new TransactionalTopicReadUncommitted())
         .flatMap(rule -> rule.judge(application).stream())
-        .forEach(
-            problem -> {
-              sites.add(problem.site());
-              problem.related().forEach(related -> sites.add(related.site()));
-            });
+        .forEach(problem -> {
+          sites.add(problem.site());
+          problem.related().forEach(related -> sites.add(related.site()));
+        });
     return sites;
   }
 
@@ -145,11 +141,10 @@ public final class IgnoredGuaranteeSetting implements Rule {
     return Stated.of(ignored.setting())
         .map(Stated::text)
         .filter(wanted -> matters(key, wanted, actual.value()))
-        .map(
-            wanted ->
-                problem(ignored, client, "the client uses " + actual.value())
-                    .withFix(SettingFix.set(client, config, key, wanted).text())
-                    .withSeverity(TUNING.contains(key) ? Severity.INFO : Severity.WARNING));
+        .map(wanted ->
+            problem(ignored, client, "the client uses " + actual.value())
+                .withFix(SettingFix.set(client, config, key, wanted).text())
+                .withSeverity(TUNING.contains(key) ? Severity.INFO : Severity.WARNING));
   }
 
   private static String ofId(

@@ -33,12 +33,11 @@ record Isolation(
   static Stream<Isolation> uncommitted(Consumer consumer, KafkaApplication application) {
     return ConsumerSetting.of(consumer, Keys.ISOLATION_LEVEL, application).stream()
         .filter(level -> isUncommitted(Optional.of(level.value())))
-        .map(
-            level ->
-                level
-                    .setting()
-                    .map(set -> new Isolation(set.site(), consumer, level, Optional.empty()))
-                    .orElseGet(() -> byDefault(consumer, level)));
+        .map(level ->
+            level
+                .setting()
+                .map(set -> new Isolation(set.site(), consumer, level, Optional.empty()))
+                .orElseGet(() -> byDefault(consumer, level)));
   }
 
   /**
@@ -96,10 +95,8 @@ record Isolation(
     return level
         .classify(
             unread
-                .map(
-                    ignored ->
-                        problem.withRelated(
-                            ignored.setting().site(), "does not reach the consumer"))
+                .map(ignored ->
+                    problem.withRelated(ignored.setting().site(), "does not reach the consumer"))
                 .or(() -> variable().map(origin -> problem.withRelated(origin, "sets the value")))
                 .orElse(problem))
         .withRelated(consumer.creation(), "the consumer");

@@ -54,20 +54,14 @@ record Observers(KafkaApplication application) {
     return !observer.topics().isEmpty()
         && application.consumers().stream()
             .filter(other -> other.module().equals(observer.module()))
-            .filter(
-                other ->
-                    observer.topics().stream()
-                        .allMatch(topic -> other.topics().stream().anyMatch(topic::sameMeaning)))
-            .anyMatch(
-                other ->
-                    new SettingResolver(application)
-                        .candidates(other, Keys.ISOLATION_LEVEL).stream()
-                            .allMatch(
-                                level ->
-                                    level
-                                        .setting()
-                                        .filter(Observers::asksForCommitted)
-                                        .isPresent()));
+            .filter(other ->
+                observer.topics().stream()
+                    .allMatch(topic -> other.topics().stream().anyMatch(topic::sameMeaning)))
+            .anyMatch(other ->
+                new SettingResolver(application)
+                    .candidates(other, Keys.ISOLATION_LEVEL).stream()
+                        .allMatch(level ->
+                            level.setting().filter(Observers::asksForCommitted).isPresent()));
   }
 
   private static boolean asksForCommitted(Setting setting) {
@@ -82,12 +76,11 @@ record Observers(KafkaApplication application) {
   private boolean onlyObserves(Consumer consumer) {
     List<Flow> flows =
         application.flows().stream()
-            .filter(
-                flow ->
-                    flow.consumer()
-                        .filter(own -> own.creation().equals(consumer.creation()))
-                        .filter(own -> own.configs().equals(consumer.configs()))
-                        .isPresent())
+            .filter(flow ->
+                flow.consumer()
+                    .filter(own -> own.creation().equals(consumer.creation()))
+                    .filter(own -> own.configs().equals(consumer.configs()))
+                    .isPresent())
             .toList();
     return !flows.isEmpty() && flows.stream().allMatch(Observers::changesNothing);
   }
@@ -99,9 +92,8 @@ record Observers(KafkaApplication application) {
             .noneMatch(gap -> gap.kind() == Grounds.GapKind.UNSEEN_CODE)
         && flow.effects().stream()
             .map(Flow.SideEffect::effect)
-            .allMatch(
-                effect ->
-                    effect.repetition() == Effect.Repetition.READS_ONLY
-                        || SideWork.of(effect).filter(SideWork.TELEMETRY::equals).isPresent());
+            .allMatch(effect ->
+                effect.repetition() == Effect.Repetition.READS_ONLY
+                    || SideWork.of(effect).filter(SideWork.TELEMETRY::equals).isPresent());
   }
 }

@@ -43,13 +43,11 @@ public final class OffsetsAssumedContiguous implements Rule {
     }
     TransactionalInputs inputs = new TransactionalInputs(application);
     return faults.stream()
-        .flatMap(
-            fault ->
-                application.consumers().stream()
-                    .filter(consumer -> consumer.creation().equals(fault.other()))
-                    .flatMap(
-                        consumer ->
-                            weighed(problem(fault), consumer, inputs, application).stream()))
+        .flatMap(fault ->
+            application.consumers().stream()
+                .filter(consumer -> consumer.creation().equals(fault.other()))
+                .flatMap(
+                    consumer -> weighed(problem(fault), consumer, inputs, application).stream()))
         .toList();
   }
 
@@ -61,15 +59,13 @@ public final class OffsetsAssumedContiguous implements Rule {
     return inputs
         .first(consumer)
         .map(input -> problem.withRelated(input.writer().site(), input.writer().label()))
-        .or(
-            () ->
-                Optional.of(
-                        problem
-                            .withSeverity(Severity.INFO)
-                            .withWhy(
-                                problem.why()
-                                    + " It matters if the topic is written in transactions."))
-                    .filter(any -> readsCommitted(consumer, application)));
+        .or(() ->
+            Optional.of(
+                    problem
+                        .withSeverity(Severity.INFO)
+                        .withWhy(
+                            problem.why() + " It matters if the topic is written in transactions."))
+                .filter(any -> readsCommitted(consumer, application)));
   }
 
   private static boolean readsCommitted(Consumer consumer, KafkaApplication application) {

@@ -26,13 +26,12 @@ final class PeerReaders {
       return problems;
     }
     Topics.writtenInTransactions(application)
-        .forEach(
-            (topic, send) ->
-                application
-                    .peers()
-                    .readingUncommitted(topic, serversOf(send, application))
-                    .filter(read -> read.what().naming() == Service.Naming.CONSTANT)
-                    .forEach(read -> problems.add(problem(topic, send, read))));
+        .forEach((topic, send) ->
+            application
+                .peers()
+                .readingUncommitted(topic, serversOf(send, application))
+                .filter(read -> read.what().naming() == Service.Naming.CONSTANT)
+                .forEach(read -> problems.add(problem(topic, send, read))));
     return problems;
   }
 

@@ -61,21 +61,19 @@ public final class PipelineReadsUncommitted implements Rule {
       Optional<TransactionScope> transaction =
           Output.transaction(pipeline)
               .or(() -> pipeline.transaction().filter(any -> !inputs.canBeOf(consumer)));
-      transaction.ifPresent(
-          scope ->
-              Isolation.uncommitted(consumer, application)
-                  .map(
-                      isolation ->
-                          observers.weigh(
-                              problem(
-                                  isolation,
-                                  pipeline,
-                                  scope,
-                                  application,
-                                  Topics.readsOnly(consumer, plain)),
-                              isolation))
-                  .map(problem -> withPeer(problem, inputs.firstOfPeer(consumer)))
-                  .forEach(problems::add));
+      transaction.ifPresent(scope ->
+          Isolation.uncommitted(consumer, application)
+              .map(isolation ->
+                  observers.weigh(
+                      problem(
+                          isolation,
+                          pipeline,
+                          scope,
+                          application,
+                          Topics.readsOnly(consumer, plain)),
+                      isolation))
+              .map(problem -> withPeer(problem, inputs.firstOfPeer(consumer)))
+              .forEach(problems::add));
     }
     for (AssumedPipeline pipeline : application.consuming().assumedPipelines()) {
       // A consumer of a topic that is known to be transactional has a rule of its own.
@@ -113,10 +111,8 @@ public final class PipelineReadsUncommitted implements Rule {
             .filter(flow -> flow.entry().equals(pipeline.entry()))
             .allMatch(flow -> flow.outputs().isEmpty())
         && application.flows().stream()
-            .anyMatch(
-                flow ->
-                    !flow.outputs().isEmpty()
-                        && flow.module().equals(pipeline.consumer().module()));
+            .anyMatch(flow ->
+                !flow.outputs().isEmpty() && flow.module().equals(pipeline.consumer().module()));
   }
 
   private static boolean hasOwnFactory(Pipeline pipeline) {

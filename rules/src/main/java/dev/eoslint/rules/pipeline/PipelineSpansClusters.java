@@ -115,16 +115,15 @@ public final class PipelineSpansClusters implements Rule {
       return List.of();
     }
     return pairs(pipeline.consumer(), producer.get()).stream()
-        .map(
-            pair ->
-                related(
-                    Problem.at(
-                            transaction.get().begin(),
-                            "Listener reads from '%s', but its transactions run on '%s'."
-                                .formatted(display(pair.consumer()), display(pair.producer())))
-                        .withWhy(WHY)
-                        .withFix(FIX),
-                    pair))
+        .map(pair ->
+            related(
+                Problem.at(
+                        transaction.get().begin(),
+                        "Listener reads from '%s', but its transactions run on '%s'."
+                            .formatted(display(pair.consumer()), display(pair.producer())))
+                    .withWhy(WHY)
+                    .withFix(FIX),
+                pair))
         .toList();
   }
 

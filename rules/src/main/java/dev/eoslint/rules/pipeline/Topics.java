@@ -49,14 +49,13 @@ final class Topics {
     // Dead letters are copies of the input, and no more in doubt than it is.
     plain.addAll(plain.stream().map(topic -> topic + "-dlt").toList());
     plain.removeAll(writtenInTransactions(application).keySet());
-    plain.removeIf(
-        topic ->
-            application.externalTopics().stream().anyMatch(each -> each.matches(topic))
-                || application
-                    .peers()
-                    .writingInTransactions(topic, Servers.UNKNOWN)
-                    .findAny()
-                    .isPresent());
+    plain.removeIf(topic ->
+        application.externalTopics().stream().anyMatch(each -> each.matches(topic))
+            || application
+                .peers()
+                .writingInTransactions(topic, Servers.UNKNOWN)
+                .findAny()
+                .isPresent());
     return plain;
   }
 

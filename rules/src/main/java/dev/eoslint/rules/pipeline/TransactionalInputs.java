@@ -122,20 +122,18 @@ final class TransactionalInputs {
     return Stream.concat(
             sourcesOf(consumer.creation()).flatMap(this::sendsTo),
             unnamed.stream()
-                .filter(
-                    send ->
-                        sourcesOf(send.site())
-                            .anyMatch(source -> read.stream().anyMatch(source::sameMeaning))))
+                .filter(send ->
+                    sourcesOf(send.site())
+                        .anyMatch(source -> read.stream().anyMatch(source::sameMeaning))))
         .filter(send -> !clusters.areApart(send, consumer))
         .findFirst()
-        .map(
-            send ->
-                new Input(
-                    Value.unknown(),
-                    "The topic is written in transactions, so "
-                        + HARM
-                        + " This assumes that reader and writer get the same name, as they take it from the same source.",
-                    new RelatedSite(send.site(), "sends in a transaction")));
+        .map(send ->
+            new Input(
+                Value.unknown(),
+                "The topic is written in transactions, so "
+                    + HARM
+                    + " This assumes that reader and writer get the same name, as they take it from the same source.",
+                new RelatedSite(send.site(), "sends in a transaction")));
   }
 
   private Stream<Value> sourcesOf(Site user) {
@@ -147,13 +145,12 @@ final class TransactionalInputs {
     return Stream.concat(
         topic.text().map(written::get).stream().flatMap(List::stream),
         unnamed.stream()
-            .filter(
-                send ->
-                    (topic.isConstantInProcess() && send.topic().sameMeaning(topic))
-                        || topic
-                            .text()
-                            .filter(name -> TopicPatterns.isNumbered(name, send.topic()))
-                            .isPresent()));
+            .filter(send ->
+                (topic.isConstantInProcess() && send.topic().sameMeaning(topic))
+                    || topic
+                        .text()
+                        .filter(name -> TopicPatterns.isNumbered(name, send.topic()))
+                        .isPresent()));
   }
 
   /** Returns a send in a transaction to a topic of the same name on another cluster. */
@@ -173,14 +170,12 @@ final class TransactionalInputs {
     Stream<Action.Send> named =
         written.values().stream()
             .flatMap(List::stream)
-            .filter(
-                send ->
-                    !readsOnlyPatterns(consumer) || TopicPatterns.cover(consumer, send.topic()));
+            .filter(send ->
+                !readsOnlyPatterns(consumer) || TopicPatterns.cover(consumer, send.topic()));
     return Stream.concat(unnamed.stream(), named)
-        .filter(
-            send ->
-                !Topics.readsOnly(consumer, plain)
-                    && topics.stream().anyMatch(topic -> TopicNames.mayBeSame(send.topic(), topic)))
+        .filter(send ->
+            !Topics.readsOnly(consumer, plain)
+                && topics.stream().anyMatch(topic -> TopicNames.mayBeSame(send.topic(), topic)))
         .findFirst();
   }
 
@@ -203,30 +198,28 @@ final class TransactionalInputs {
         .flatMap(name -> application.peers().writingInTransactions(name, Servers.of(consumer)))
         .filter(write -> write.what().naming() == Service.Naming.CONSTANT)
         .findFirst()
-        .map(
-            write ->
-                new Input(
-                    topic,
-                    "The service '%s' writes the topic in transactions, so %s"
-                        .formatted(write.service(), HARM),
-                    new RelatedSite(
-                        write.site(),
-                        write.label("sends to '" + topic.display() + "' in a transaction"))));
+        .map(write ->
+            new Input(
+                topic,
+                "The service '%s' writes the topic in transactions, so %s"
+                    .formatted(write.service(), HARM),
+                new RelatedSite(
+                    write.site(),
+                    write.label("sends to '" + topic.display() + "' in a transaction"))));
   }
 
   private Optional<Input> bySettings(Value topic) {
     return application.externalTopics().stream()
         .filter(each -> each.matches(topic))
         .findFirst()
-        .map(
-            each ->
-                each.isPattern()
-                    ? new Input(
-                        topic,
-                        "By the settings, topics that match '%s' are written in transactions, so %s"
-                            .formatted(each.name(), HARM),
-                        new RelatedSite(
-                            each.site(), "requires read_committed for '" + each.name() + "'"))
-                    : sent(topic, each.site()));
+        .map(each ->
+            each.isPattern()
+                ? new Input(
+                    topic,
+                    "By the settings, topics that match '%s' are written in transactions, so %s"
+                        .formatted(each.name(), HARM),
+                    new RelatedSite(
+                        each.site(), "requires read_committed for '" + each.name() + "'"))
+                : sent(topic, each.site()));
   }
 }

@@ -70,10 +70,9 @@ public final class TransactionalTopicReadUncommitted implements Rule {
     for (Consumer file : filesWithoutCode(application)) {
       inputs
           .undecided(file)
-          .ifPresent(
-              send ->
-                  Isolation.uncommitted(file, application)
-                      .forEach(isolation -> problems.add(undecided(isolation, send))));
+          .ifPresent(send ->
+              Isolation.uncommitted(file, application)
+                  .forEach(isolation -> problems.add(undecided(isolation, send))));
     }
     problems.addAll(PeerReaders.of(application));
     return problems;
@@ -96,12 +95,10 @@ public final class TransactionalTopicReadUncommitted implements Rule {
             .map(Producer::module)
             .collect(Collectors.toSet());
     return application.consumers().stream()
-        .filter(
-            consumer ->
-                consumer.framework() == Framework.KAFKA_CLIENTS && !consumer.creation().isInCode())
-        .filter(
-            consumer ->
-                transactional.contains(consumer.module()) && !placed.contains(consumer.creation()))
+        .filter(consumer ->
+            consumer.framework() == Framework.KAFKA_CLIENTS && !consumer.creation().isInCode())
+        .filter(consumer ->
+            transactional.contains(consumer.module()) && !placed.contains(consumer.creation()))
         .toList();
   }
 
@@ -110,18 +107,16 @@ public final class TransactionalTopicReadUncommitted implements Rule {
     Consumer consumer = isolation.consumer();
     return inputs
         .first(consumer)
-        .map(
-            input ->
-                problem(isolation, consumer.framework().readerNoun(), input)
-                    .withIntent(intent(isolation, inputs, application)))
+        .map(input ->
+            problem(isolation, consumer.framework().readerNoun(), input)
+                .withIntent(intent(isolation, inputs, application)))
         .map(problem -> new Observers(application).weigh(problem, isolation))
         .or(() -> inputs.onOtherCluster(consumer).map(send -> onOtherCluster(isolation, send)))
-        .or(
-            () ->
-                inputs
-                    .undecided(consumer)
-                    .filter(any -> !isInTransaction(consumer, application))
-                    .map(send -> undecided(isolation, send)));
+        .or(() ->
+            inputs
+                .undecided(consumer)
+                .filter(any -> !isInTransaction(consumer, application))
+                .map(send -> undecided(isolation, send)));
   }
 
   private static Optional<Problem> ofTopology(
@@ -129,29 +124,26 @@ public final class TransactionalTopicReadUncommitted implements Rule {
     return inputs
         .first(isolation.consumer())
         .map(input -> problem(isolation, "Topology", input))
-        .map(
-            problem ->
-                certain
-                    ? problem
-                    : problem
-                        .withSeverity(Severity.INFO)
-                        .withWhy(
-                            problem.why()
-                                + " This is only an info because the topology may run with exactly-once or other settings."))
-        .or(
-            () ->
-                inputs
-                    .undecided(isolation.consumer())
-                    .filter(any -> certain)
-                    .map(send -> undecided(isolation, "Topology", send)));
+        .map(problem ->
+            certain
+                ? problem
+                : problem
+                    .withSeverity(Severity.INFO)
+                    .withWhy(
+                        problem.why()
+                            + " This is only an info because the topology may run with exactly-once or other settings."))
+        .or(() ->
+            inputs
+                .undecided(isolation.consumer())
+                .filter(any -> certain)
+                .map(send -> undecided(isolation, "Topology", send)));
   }
 
   private static boolean isInTransaction(Consumer consumer, KafkaApplication application) {
     return application.pipelines().stream()
-        .anyMatch(
-            pipeline ->
-                pipeline.transaction().isPresent()
-                    && pipeline.consumer().creation().equals(consumer.creation()));
+        .anyMatch(pipeline ->
+            pipeline.transaction().isPresent()
+                && pipeline.consumer().creation().equals(consumer.creation()));
   }
 
   private static Problem onOtherCluster(Isolation isolation, Action.Send send) {

@@ -72,10 +72,9 @@ final class WriterClusters {
         || (always(writer, reader, WriterClusters::shareNoHost)
             && TopicNames.of(topic).stream()
                 .flatMap(name -> writers.getOrDefault(name, List.of()).stream())
-                .anyMatch(
-                    other ->
-                        always(other, reader, WriterClusters::shareBroker)
-                            && always(other, writer, WriterClusters::shareNoHost)));
+                .anyMatch(other ->
+                    always(other, reader, WriterClusters::shareBroker)
+                        && always(other, writer, WriterClusters::shareNoHost)));
   }
 
   private static boolean shareNoHost(Value one, Value other) {

@@ -42,9 +42,8 @@ public final class AbortOnFatalError implements Rule {
       call.before(ProducerState.Failed.class).stream()
           .filter(ProducerState.Failed::swallowed)
           .filter(failed -> isFatal(failed, application))
-          .forEach(
-              failed ->
-                  failed.abort().ifPresent(abort -> problems.add(swallowed(abort, failed, call))));
+          .forEach(failed ->
+              failed.abort().ifPresent(abort -> problems.add(swallowed(abort, failed, call))));
     }
     // An abort in a 'finally' block hides the error as well, but is no answer to it.
     application.protocol().unclosed().stream()

@@ -63,11 +63,10 @@ public final class AbortWithoutRewind implements Rule {
    */
   private static Proof proofOfNextRound(Site abort, KafkaApplication application) {
     return application.protocol().calls(ProducerCall.Kind.BEGIN).stream()
-        .flatMap(
-            begin ->
-                begin.before(ProducerState.Ready.class).stream()
-                    .filter(ready -> ready.since().equals(abort))
-                    .map(begin::proofOf))
+        .flatMap(begin ->
+            begin.before(ProducerState.Ready.class).stream()
+                .filter(ready -> ready.since().equals(abort))
+                .map(begin::proofOf))
         .map(proof -> proof == Proof.UNKNOWN_PATH ? Proof.COMPLETE : proof)
         .reduce(Proof::or)
         .orElse(Proof.COMPLETE);

@@ -58,11 +58,10 @@ public final class ErrorSwallowedInTransaction implements Rule {
     RetryFixes retries = RetryFixes.of(application);
     List<Problem> problems =
         new ArrayList<>(
-            harms.problems(
-                harm ->
-                    ofProducerCalls(
-                        application, harm.site()::equals, retries.inLoop(harm).orElse(RETHROW))
-                        .stream()));
+            harms.problems(harm ->
+                ofProducerCalls(
+                    application, harm.site()::equals, retries.inLoop(harm).orElse(RETHROW))
+                    .stream()));
     // A transaction without consumed input has no harm, but its output is incomplete all the same.
     problems.addAll(ofProducerCalls(application, handler -> !harms.isAt(handler), RETHROW));
     return problems;
@@ -79,10 +78,9 @@ public final class ErrorSwallowedInTransaction implements Rule {
             .filter(caught -> !leadsToOtherSend(caught, application))
             .filter(caught -> !OF_FUTURES.contains(caught.exception()))
             .flatMap(caught -> skipped(open, caught, application))
-            .map(
-                skipped ->
-                    problem(call, skipped, open.caught().orElseThrow(), fix)
-                        .withProof(call.proofOf(open)))
+            .map(skipped ->
+                problem(call, skipped, open.caught().orElseThrow(), fix)
+                    .withProof(call.proofOf(open)))
             .ifPresent(problems::add);
       }
     }
@@ -108,12 +106,11 @@ public final class ErrorSwallowedInTransaction implements Rule {
     for (ProducerCall send : application.protocol().calls(ProducerCall.Kind.SEND)) {
       boolean afterFailure =
           send.before().stream()
-              .allMatch(
-                  state ->
-                      state instanceof ProducerState.InTransaction open
-                          && open.caught()
-                              .filter(it -> it.handler().equals(caught.handler()))
-                              .isPresent());
+              .allMatch(state ->
+                  state instanceof ProducerState.InTransaction open
+                      && open.caught()
+                          .filter(it -> it.handler().equals(caught.handler()))
+                          .isPresent());
       onlyAfterFailure.merge(send.site(), afterFailure, Boolean::logicalAnd);
     }
     return onlyAfterFailure.containsValue(true);

@@ -47,11 +47,10 @@ public final class FencingHandlerIncomplete implements Rule {
   private static Proof proofOfReuse(SwallowedFencing fencing, KafkaApplication application) {
     return application.protocol().calls().stream()
         .filter(call -> fencing.next().equals(Optional.of(call.site())))
-        .flatMap(
-            call ->
-                call.before(ProducerState.Failed.class).stream()
-                    .filter(failed -> failed.call().equals(fencing.abort()))
-                    .map(call::proofOf))
+        .flatMap(call ->
+            call.before(ProducerState.Failed.class).stream()
+                .filter(failed -> failed.call().equals(fencing.abort()))
+                .map(call::proofOf))
         .map(proof -> proof == Proof.SEVERAL_FAILURES ? Proof.COMPLETE : proof)
         .reduce(Proof::or)
         .orElse(Proof.COMPLETE);

@@ -21,9 +21,8 @@ final class ForbiddenCalls {
     return application
         .versions()
         .shownAt(site)
-        .map(
-            version ->
-                version.isMinorOrLater(ILLEGAL_STATE) ? "IllegalStateException" : "KafkaException")
+        .map(version ->
+            version.isMinorOrLater(ILLEGAL_STATE) ? "IllegalStateException" : "KafkaException")
         .orElse("IllegalStateException (KafkaException before Kafka 3.1)");
   }
 }

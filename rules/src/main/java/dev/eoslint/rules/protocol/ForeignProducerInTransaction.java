@@ -42,14 +42,13 @@ public final class ForeignProducerInTransaction implements Rule {
       scope.foreignSends().stream()
           .filter(send -> !isObservation(send))
           .filter(send -> !tellsOfAbort(send, scope))
-          .map(
-              send ->
-                  clusters
-                      .ofSend(
-                          send.site(),
-                          scope.begin(),
-                          "Send the record with the producer that owns the transaction.")
-                      .addTo(problem(send, scope)))
+          .map(send ->
+              clusters
+                  .ofSend(
+                      send.site(),
+                      scope.begin(),
+                      "Send the record with the producer that owns the transaction.")
+                  .addTo(problem(send, scope)))
           .forEach(problems::add);
     }
     SendProblems.stray(

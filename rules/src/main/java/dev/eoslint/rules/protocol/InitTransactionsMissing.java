@@ -33,17 +33,15 @@ public final class InitTransactionsMissing implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     return application.protocol().calls(ProducerCall.Kind.BEGIN).stream()
         .filter(call -> call.producer().filter(TransactionalIds::isBlank).isEmpty())
-        .filter(
-            call ->
-                call.producer()
-                    .filter(producer -> TransactionalIds.isMissing(producer, application))
-                    .isEmpty())
-        .flatMap(
-            call ->
-                call
-                    .bestProven(ProducerState.Created.class)
-                    .map(created -> problem(call, created, application))
-                    .stream())
+        .filter(call ->
+            call.producer()
+                .filter(producer -> TransactionalIds.isMissing(producer, application))
+                .isEmpty())
+        .flatMap(call ->
+            call
+                .bestProven(ProducerState.Created.class)
+                .map(created -> problem(call, created, application))
+                .stream())
         .toList();
   }
 

@@ -39,11 +39,10 @@ public final class InitTransactionsRepeated implements Rule {
 
   private static Optional<Proof> proof(ProducerCall call) {
     return call.before().stream()
-        .filter(
-            state ->
-                state instanceof ProducerState.Ready
-                    || state instanceof ProducerState.Initialised
-                    || state instanceof ProducerState.InTransaction)
+        .filter(state ->
+            state instanceof ProducerState.Ready
+                || state instanceof ProducerState.Initialised
+                || state instanceof ProducerState.InTransaction)
         .map(call::proofOf)
         .reduce(Proof::or);
   }

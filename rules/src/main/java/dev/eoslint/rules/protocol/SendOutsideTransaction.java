@@ -71,11 +71,10 @@ public final class SendOutsideTransaction implements Rule {
   private static Optional<Proof> proof(ProducerCall send) {
     return send.bestProven(ProducerState.Ready.class)
         .map(send::proofOf)
-        .or(
-            () ->
-                send.bestProven(ProducerState.Created.class)
-                    .filter(created -> !created.perhapsUsed() && hasTransactions(send))
-                    .map(send::proofOf));
+        .or(() ->
+            send.bestProven(ProducerState.Created.class)
+                .filter(created -> !created.perhapsUsed() && hasTransactions(send))
+                .map(send::proofOf));
   }
 
   /**

@@ -60,14 +60,13 @@ public final class TransactionNotCompleted implements Rule {
     Stream<Problem> ofLibraries =
         application
             .hazards(DeliveryHazard.UncommittedTransaction.class)
-            .map(
-                begin ->
-                    new HazardText(
-                            "This transaction is never committed.",
-                            BLOCKS_CONSUMERS,
-                            "Commit it after the last send.")
-                        .at(begin)
-                        .withSeverity(Severity.WARNING));
+            .map(begin ->
+                new HazardText(
+                        "This transaction is never committed.",
+                        BLOCKS_CONSUMERS,
+                        "Commit it after the last send.")
+                    .at(begin)
+                    .withSeverity(Severity.WARNING));
     return Stream.of(
             ofClients,
             ofLibraries,
@@ -101,12 +100,8 @@ public final class TransactionNotCompleted implements Rule {
   private static Stream<Problem> swallowed(TransactionScope scope) {
     return Stream.of(Outcome.BEGUN_AGAIN, Outcome.LEFT_OPEN)
         .flatMap(outcome -> scope.ends(outcome).stream())
-        .flatMap(
-            end ->
-                end
-                    .caught()
-                    .map(caught -> swallowed(scope, caught).withProof(end.proof()))
-                    .stream());
+        .flatMap(end ->
+            end.caught().map(caught -> swallowed(scope, caught).withProof(end.proof())).stream());
   }
 
   private static Problem swallowed(TransactionScope scope, ProducerState.Caught caught) {

@@ -64,10 +64,8 @@ public final class TransactionalApiWithoutId implements Rule {
           .filter(
               producer -> !call.conditional() || !hasTransactionalVariant(producer, application))
           .filter(producer -> isMade(call, producer, calls, application))
-          .ifPresent(
-              producer ->
-                  firstOfEach.putIfAbsent(
-                      producer.creation(), problem(call, producer, application)));
+          .ifPresent(producer ->
+              firstOfEach.putIfAbsent(producer.creation(), problem(call, producer, application)));
     }
     application.jobs().stream()
         .flatMap(job -> job.sinks().stream())
@@ -90,10 +88,9 @@ public final class TransactionalApiWithoutId implements Rule {
       KafkaApplication application) {
     boolean initializes = call.kind() == ProducerCall.Kind.INITIALISE;
     if (calls.stream()
-        .anyMatch(
-            other ->
-                isOnAnother(other, call, producer)
-                    || (!initializes && isInitialisation(other, producer)))) {
+        .anyMatch(other ->
+            isOnAnother(other, call, producer)
+                || (!initializes && isInitialisation(other, producer)))) {
       return false;
     }
     return proof(call).isComplete()
@@ -111,10 +108,9 @@ public final class TransactionalApiWithoutId implements Rule {
   /** The condition may tell apart the producers that one constructor call creates. */
   private static boolean hasTransactionalVariant(Producer producer, KafkaApplication application) {
     return application.producers().stream()
-        .anyMatch(
-            other ->
-                other.creation().equals(producer.creation())
-                    && !TransactionalIds.isMissing(other, application));
+        .anyMatch(other ->
+            other.creation().equals(producer.creation())
+                && !TransactionalIds.isMissing(other, application));
   }
 
   /** Such a producer has no mode in which it works without an id. */

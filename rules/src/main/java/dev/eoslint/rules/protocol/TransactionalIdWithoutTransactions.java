@@ -42,13 +42,10 @@ public final class TransactionalIdWithoutTransactions implements Rule {
       send.producer()
           .filter(producer -> send.isAlways(ProducerState.Created.class))
           .filter(producer -> producer.transactionCalls().equals(Set.of(ProducerCall.Kind.SEND)))
-          .ifPresent(
-              producer ->
-                  id(producer)
-                      .ifPresent(
-                          id ->
-                              firstOfEach.putIfAbsent(
-                                  producer.creation(), problem(send, producer, id))));
+          .ifPresent(producer ->
+              id(producer)
+                  .ifPresent(id ->
+                      firstOfEach.putIfAbsent(producer.creation(), problem(send, producer, id))));
     }
     return List.copyOf(firstOfEach.values());
   }

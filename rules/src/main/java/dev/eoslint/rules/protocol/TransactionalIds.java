@@ -22,10 +22,9 @@ final class TransactionalIds {
     List<Candidate> ids = SettingResolver.idsOf(producer);
     return ids.get(0)
         .setting()
-        .filter(
-            any ->
-                ids.stream()
-                    .allMatch(id -> isSet(id) && isPresent(id.setting().orElseThrow().value())));
+        .filter(any ->
+            ids.stream()
+                .allMatch(id -> isSet(id) && isPresent(id.setting().orElseThrow().value())));
   }
 
   /** Returns whether an id is set on all paths, whatever is known of its value. */
@@ -65,9 +64,7 @@ final class TransactionalIds {
   /** Returns whether the producer certainly cannot be created because its id is empty. */
   static boolean isBlank(Producer producer) {
     return SettingResolver.idsOf(producer).stream()
-        .allMatch(
-            id ->
-                id.text().equals(Optional.of(""))
-                    && !id.has(Doubt.VARIABLE_DEFAULT, Doubt.EXAMPLE));
+        .allMatch(id ->
+            id.text().equals(Optional.of("")) && !id.has(Doubt.VARIABLE_DEFAULT, Doubt.EXAMPLE));
   }
 }

@@ -51,11 +51,10 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
   public static boolean isOff(Consumer consumer, KafkaApplication application) {
     return consumer.configs().stream()
         .filter(config -> !consumer.leavesToProfiles(config, Keys.AUTO_COMMIT))
-        .allMatch(
-            config ->
-                application.effective(consumer, config, Keys.AUTO_COMMIT)
-                        instanceof Effective.SetHere set
-                    && says(set.setting(), "false"));
+        .allMatch(config ->
+            application.effective(consumer, config, Keys.AUTO_COMMIT)
+                    instanceof Effective.SetHere set
+                && says(set.setting(), "false"));
   }
 
   /**
@@ -68,10 +67,9 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
             && pipeline.transaction().isPresent())
         || pipeline
             .transaction()
-            .filter(
-                transaction ->
-                    transaction.kind() == TransactionScope.Kind.LISTENER_CONTAINER
-                        || !transaction.offsetCommits().isEmpty())
+            .filter(transaction ->
+                transaction.kind() == TransactionScope.Kind.LISTENER_CONTAINER
+                    || !transaction.offsetCommits().isEmpty())
             .isPresent();
   }
 
@@ -85,10 +83,8 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
             .flatMap(config -> config.frameworkDefaults().stream())
             .anyMatch(own -> own.key().equals(Keys.AUTO_COMMIT) && own.value().equals("false"))
         || application.pipelines().stream()
-            .anyMatch(
-                pipeline ->
-                    pipeline.consumer().creation().equals(creation)
-                        && isCommittedOtherwise(pipeline))
+            .anyMatch(pipeline ->
+                pipeline.consumer().creation().equals(creation) && isCommittedOtherwise(pipeline))
         || application.plainConsuming().commits().stream()
             .flatMap(commit -> commit.consumer().stream())
             .anyMatch(own -> own.creation().equals(creation));
@@ -111,9 +107,8 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
         .filter(loop -> loop.consumer().creation().equals(consumer.creation()))
         .filter(loop -> loop.consumer().configs().contains(config))
         .map(ConsumerLoop::poll)
-        .filter(
-            poll ->
-                consuming.commits().stream().noneMatch(it -> it.poll().equals(Optional.of(poll))))
+        .filter(poll ->
+            consuming.commits().stream().noneMatch(it -> it.poll().equals(Optional.of(poll))))
         .findFirst();
   }
 
@@ -135,12 +130,11 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
   /** Returns a clause for messages. */
   public String phrase() {
     return setting
-            .map(
-                set ->
-                    Stated.nameOf(set)
-                        + (Stated.of(set).flatMap(Stated::variable).isEmpty()
-                            ? " is true"
-                            : " defaults to true"))
+            .map(set ->
+                Stated.nameOf(set)
+                    + (Stated.of(set).flatMap(Stated::variable).isEmpty()
+                        ? " is true"
+                        : " defaults to true"))
             .orElse("enable.auto.commit defaults to true")
         + Profiles.inProfile(config);
   }

@@ -153,11 +153,10 @@ public record ConfiguredClient(
   public String inProfile(Setting... settings) {
     boolean alsoInBase =
         Arrays.stream(settings)
-            .allMatch(
-                set ->
-                    SettingResolver.possible(client.configs().get(0), set.key())
-                        .filter(set::equals)
-                        .isPresent());
+            .allMatch(set ->
+                SettingResolver.possible(client.configs().get(0), set.key())
+                    .filter(set::equals)
+                    .isPresent());
     return alsoInBase ? "" : Profiles.inProfile(config);
   }
 

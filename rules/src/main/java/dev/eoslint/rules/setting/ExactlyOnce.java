@@ -37,17 +37,14 @@ public final class ExactlyOnce {
   /** Returns the outputs of topologies that run exactly-once in some profile. */
   public static List<TopologyOutput> outputs(KafkaApplication application) {
     return application.streams().outputs().stream()
-        .filter(
-            output -> {
-              List<StreamsApplication> runners = possibleRunners(output, application);
-              return !runners.isEmpty()
-                  && runners.stream()
-                      .allMatch(
-                          streams ->
-                              streams.configs().stream()
-                                  .anyMatch(
-                                      config -> in(config, streams, application).isPresent()));
-            })
+        .filter(output -> {
+          List<StreamsApplication> runners = possibleRunners(output, application);
+          return !runners.isEmpty()
+              && runners.stream()
+                  .allMatch(streams ->
+                      streams.configs().stream()
+                          .anyMatch(config -> in(config, streams, application).isPresent()));
+        })
         .toList();
   }
 

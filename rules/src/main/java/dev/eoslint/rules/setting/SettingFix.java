@@ -135,12 +135,8 @@ public record SettingFix(String file, Syntax syntax, String name, String value, 
     return config.settings().stream()
         .map(setting -> setting.site().file())
         .filter(file -> config.naming().flatMap(KeyNaming::anchor).isEmpty())
-        .filter(
-            file ->
-                config
-                    .profile()
-                    .filter(name -> file.contains("application-" + name + "."))
-                    .isPresent())
+        .filter(file ->
+            config.profile().filter(name -> file.contains("application-" + name + ".")).isPresent())
         .findFirst();
   }
 

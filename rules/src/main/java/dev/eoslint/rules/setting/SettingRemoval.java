@@ -21,10 +21,9 @@ public record SettingRemoval(Setting setting, KafkaApplication application) {
       return "In %s, stop passing %s to the client".formatted(passing.get(), setting.key());
     }
     return reader()
-        .map(
-            file ->
-                "Rename %s to a key of your own, also where %s reads it"
-                    .formatted(setting.spelling(), file))
+        .map(file ->
+            "Rename %s to a key of your own, also where %s reads it"
+                .formatted(setting.spelling(), file))
         .orElse("Remove " + setting.spelling());
   }
 

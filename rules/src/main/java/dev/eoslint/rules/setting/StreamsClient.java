@@ -78,19 +78,18 @@ public final class StreamsClient {
             .toList();
     StreamsApplication seen = seenBy(kind, guarantees, streams);
     return IntStream.range(0, guarantees.size())
-        .mapToObj(
-            index -> {
-              ProcessingGuarantee guarantee = guarantees.get(index);
-              return new StreamsClient(
-                  kind,
-                  guarantee,
-                  new ConfiguredClient(
-                      seen,
-                      kind.noun(),
-                      seen.configs().get(index),
-                      kind.hasIdentity(guarantee),
-                      application));
-            })
+        .mapToObj(index -> {
+          ProcessingGuarantee guarantee = guarantees.get(index);
+          return new StreamsClient(
+              kind,
+              guarantee,
+              new ConfiguredClient(
+                  seen,
+                  kind.noun(),
+                  seen.configs().get(index),
+                  kind.hasIdentity(guarantee),
+                  application));
+        })
         .toList();
   }
 

@@ -74,11 +74,10 @@ enum StreamsClientKind {
   ClientConfig reached(ClientConfig config, ProcessingGuarantee guarantee) {
     List<Setting> settings =
         prefixes.stream()
-            .flatMap(
-                prefix ->
-                    config.settings().stream()
-                        .filter(setting -> StreamsPrefix.of(setting.key()) == prefix)
-                        .flatMap(setting -> reaching(setting, prefix, guarantee)))
+            .flatMap(prefix ->
+                config.settings().stream()
+                    .filter(setting -> StreamsPrefix.of(setting.key()) == prefix)
+                    .flatMap(setting -> reaching(setting, prefix, guarantee)))
             .toList();
     return new ClientConfig(
         role,

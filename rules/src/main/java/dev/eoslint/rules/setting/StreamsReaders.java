@@ -32,17 +32,16 @@ public final class StreamsReaders {
     for (Flow flow : application.flows()) {
       List<StreamsApplication> runners =
           flow.origin().kind() == Flow.Kind.TOPOLOGY ? runnersOf(flow, application) : List.of();
-      runners.forEach(
-          streams ->
-              readers.add(
-                  new Reader(
-                      consumerOf(streams, flow, application),
-                      flow.entry(),
-                      runners.stream().allMatch(other -> other.configs().equals(streams.configs()))
-                          && streams.configs().stream()
-                              .allMatch(
-                                  config -> isRead(config) || config.mentions(Keys.ISOLATION_LEVEL))
-                          && isAtLeastOnce(streams, application))));
+      runners.forEach(streams ->
+          readers.add(
+              new Reader(
+                  consumerOf(streams, flow, application),
+                  flow.entry(),
+                  runners.stream().allMatch(other -> other.configs().equals(streams.configs()))
+                      && streams.configs().stream()
+                          .allMatch(
+                              config -> isRead(config) || config.mentions(Keys.ISOLATION_LEVEL))
+                      && isAtLeastOnce(streams, application))));
     }
     return readers;
   }
@@ -75,13 +74,12 @@ public final class StreamsReaders {
 
   private static boolean isAtLeastOnce(StreamsApplication streams, KafkaApplication application) {
     return streams.configs().stream()
-        .allMatch(
-            config ->
-                ProcessingGuarantee.of(config, streams, application)
-                        == ProcessingGuarantee.AT_LEAST_ONCE
-                    || (config.naming().isPresent()
-                        && config.unreadSource().isPresent()
-                        && !config.mentions(Keys.PROCESSING_GUARANTEE)));
+        .allMatch(config ->
+            ProcessingGuarantee.of(config, streams, application)
+                    == ProcessingGuarantee.AT_LEAST_ONCE
+                || (config.naming().isPresent()
+                    && config.unreadSource().isPresent()
+                    && !config.mentions(Keys.PROCESSING_GUARANTEE)));
   }
 
   private static Consumer consumerOf(
@@ -90,19 +88,13 @@ public final class StreamsReaders {
         streams.creation(),
         streams.framework(),
         streams.configs().stream()
-            .filter(
-                config ->
-                    ProcessingGuarantee.of(config, streams, application)
-                        != ProcessingGuarantee.EXACTLY_ONCE)
-            .map(
-                config ->
-                    isRead(config)
-                        ? config
-                        : config.withOnlyUnread("the code that loads the settings"))
-            .map(
-                config ->
-                    StreamsClientKind.MAIN_CONSUMER.reached(
-                        config, ProcessingGuarantee.AT_LEAST_ONCE))
+            .filter(config ->
+                ProcessingGuarantee.of(config, streams, application)
+                    != ProcessingGuarantee.EXACTLY_ONCE)
+            .map(config ->
+                isRead(config) ? config : config.withOnlyUnread("the code that loads the settings"))
+            .map(config ->
+                StreamsClientKind.MAIN_CONSUMER.reached(config, ProcessingGuarantee.AT_LEAST_ONCE))
             .toList(),
         topology.inputs(),
         /* subscribes= */ true,

@@ -128,17 +128,13 @@ public final class TwoClusters {
 
   private static boolean areApart(Client one, Client other) {
     return one.configs().stream()
-        .anyMatch(
-            left ->
-                other.configs().stream()
-                    .filter(right -> right.profile().equals(left.profile()))
-                    .flatMap(right -> servers(other, right).stream())
-                    .flatMap(
-                        second ->
-                            servers(one, left)
-                                .map(first -> Clusters.relation(first, second))
-                                .stream())
-                    .anyMatch(relation -> relation != Clusters.Relation.PERHAPS_SAME));
+        .anyMatch(left ->
+            other.configs().stream()
+                .filter(right -> right.profile().equals(left.profile()))
+                .flatMap(right -> servers(other, right).stream())
+                .flatMap(second ->
+                    servers(one, left).map(first -> Clusters.relation(first, second)).stream())
+                .anyMatch(relation -> relation != Clusters.Relation.PERHAPS_SAME));
   }
 
   private static Optional<Value> servers(Client client, ClientConfig config) {

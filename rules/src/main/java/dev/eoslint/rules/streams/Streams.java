@@ -105,10 +105,9 @@ final class Streams {
   static Optional<Setting> exactlyOnceIn(ApplicationModule module, KafkaApplication whole) {
     return whole.streams().applications().stream()
         .filter(application -> application.module().equals(module))
-        .flatMap(
-            application ->
-                application.configs().stream()
-                    .map(config -> new Configured(whole, application, config)))
+        .flatMap(application ->
+            application.configs().stream()
+                .map(config -> new Configured(whole, application, config)))
         .flatMap(configured -> configured.exactlyOnce().stream())
         .findFirst();
   }

@@ -62,17 +62,13 @@ public final class StreamsEosProducerWeakened implements Rule {
         .map(setting -> rejected(setting, "must be above 0", configured))
         .ifPresent(problems::add);
     setting(Keys.IN_FLIGHT, configured)
-        .filter(
-            setting ->
-                Streams.number(setting).filter(number -> number > MOST_IN_FLIGHT).isPresent())
+        .filter(setting ->
+            Streams.number(setting).filter(number -> number > MOST_IN_FLIGHT).isPresent())
         .map(setting -> rejected(setting, "must be at most 5", configured))
         .ifPresent(problems::add);
     setting(Keys.DELIVERY_TIMEOUT, configured)
-        .filter(
-            setting ->
-                Streams.number(setting)
-                    .filter(number -> number < USUAL_DELIVERY_TIMEOUT)
-                    .isPresent())
+        .filter(setting ->
+            Streams.number(setting).filter(number -> number < USUAL_DELIVERY_TIMEOUT).isPresent())
         .map(setting -> impatient(setting, configured))
         .ifPresent(problems::add);
     return problems;

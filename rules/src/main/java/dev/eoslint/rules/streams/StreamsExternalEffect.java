@@ -54,18 +54,16 @@ public final class StreamsExternalEffect implements Rule {
               "A failed task reprocesses its records even with exactly-once");
       step.effects().stream()
           .filter(effect -> exactlyOnce.isPresent() || !effect.kind().oftenMeantAtLeastOnce())
-          .flatMap(
-              effect ->
-                  (exactlyOnce.isPresent()
-                          ? new TransactionalEffects(effects).problem(effect, fixes)
-                          : effects.problemWithoutTransaction(effect, fixes))
-                      .stream())
+          .flatMap(effect ->
+              (exactlyOnce.isPresent()
+                      ? new TransactionalEffects(effects).problem(effect, fixes)
+                      : effects.problemWithoutTransaction(effect, fixes))
+                  .stream())
           .map(problem -> problem.withRelated(step.entry(), "runs for each record"))
-          .map(
-              problem ->
-                  exactlyOnce
-                      .map(setting -> problem.withRelated(setting.site(), "enables exactly-once"))
-                      .orElseGet(() -> problem.withConfidence(Confidence.MEDIUM)))
+          .map(problem ->
+              exactlyOnce
+                  .map(setting -> problem.withRelated(setting.site(), "enables exactly-once"))
+                  .orElseGet(() -> problem.withConfidence(Confidence.MEDIUM)))
           .forEach(problems::add);
     }
     return problems;

@@ -45,11 +45,10 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     List<Written> ofApplications =
         application.streams().applications().stream()
-            .flatMap(
-                streams ->
-                    streams.configs().stream()
-                        .flatMap(config -> config.lastSetting(Keys.PROCESSING_GUARANTEE).stream())
-                        .map(setting -> Written.of(setting, application)))
+            .flatMap(streams ->
+                streams.configs().stream()
+                    .flatMap(config -> config.lastSetting(Keys.PROCESSING_GUARANTEE).stream())
+                    .map(setting -> Written.of(setting, application)))
             .toList();
     Stream<Written> others =
         application.streams().guarantees().stream()
@@ -98,18 +97,17 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
   private static Optional<Problem> problem(Written written, boolean unused) {
     Setting setting = written.setting();
     return removedIn(setting.value())
-        .map(
-            use ->
-                Problem.at(
-                        setting.site(),
-                        "%s %s, a value removed in Kafka 4.0."
-                            .formatted(setting.spelling(), use.phrase()))
-                    .withWhy(why(written))
-                    .withFix(
-                        SettingFix.change(setting, "exactly_once_v2")
-                            .text(" (needs Kafka Streams 3.0 and brokers 2.5 or later)."))
-                    .withIntent(intent(written))
-                    .withSeverity(severity(use, written, unused)));
+        .map(use ->
+            Problem.at(
+                    setting.site(),
+                    "%s %s, a value removed in Kafka 4.0."
+                        .formatted(setting.spelling(), use.phrase()))
+                .withWhy(why(written))
+                .withFix(
+                    SettingFix.change(setting, "exactly_once_v2")
+                        .text(" (needs Kafka Streams 3.0 and brokers 2.5 or later)."))
+                .withIntent(intent(written))
+                .withSeverity(severity(use, written, unused)));
   }
 
   /** Of several alternatives, only the removed one is to change. */
@@ -119,14 +117,13 @@ public final class StreamsGuaranteeValueRemoved implements Rule {
     return alternatives.stream()
         .filter(each -> removed(each).isPresent())
         .findFirst()
-        .map(
-            part ->
-                new Setting(
-                    setting.key(),
-                    part.seenAt(setting.site()),
-                    setting.site(),
-                    setting.spelling(),
-                    true))
+        .map(part ->
+            new Setting(
+                setting.key(),
+                part.seenAt(setting.site()),
+                setting.site(),
+                setting.spelling(),
+                true))
         .orElse(setting);
   }
 

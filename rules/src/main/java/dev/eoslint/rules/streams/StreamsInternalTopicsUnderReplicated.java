@@ -56,15 +56,14 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
         .certain(Keys.REPLICATION_FACTOR)
         .filter(setting -> Streams.text(setting).equals("1"))
         .filter(setting -> !isFileForDevelopment(setting.site()))
-        .map(
-            setting ->
-                configured.explained(
-                    Problem.at(
-                            setting.site(),
-                            "%s, so internal topics have one replica."
-                                .formatted(configured.phrase(setting)))
-                        .withWhy(WHY)
-                        .withFix(fix(configured))));
+        .map(setting ->
+            configured.explained(
+                Problem.at(
+                        setting.site(),
+                        "%s, so internal topics have one replica."
+                            .formatted(configured.phrase(setting)))
+                    .withWhy(WHY)
+                    .withFix(fix(configured))));
   }
 
   private static Optional<Problem> byDefault(Streams.Configured configured) {

@@ -58,13 +58,11 @@ public final class OversizedTransaction implements Rule {
       pipeline
           .transaction()
           .filter(transaction -> pipeline.wholePolls() && !transaction.sends().isEmpty())
-          .ifPresent(
-              transaction -> {
-                for (ConfiguredClient reading :
-                    ConfiguredClient.of(pipeline.consumer(), application)) {
-                  batch(reading, transaction).ifPresent(problems::add);
-                }
-              });
+          .ifPresent(transaction -> {
+            for (ConfiguredClient reading : ConfiguredClient.of(pipeline.consumer(), application)) {
+              batch(reading, transaction).ifPresent(problems::add);
+            }
+          });
     }
     for (TransactionScope transaction : application.transactions()) {
       transaction.wholeInputs().forEach(input -> problems.add(problem(input, transaction)));
@@ -76,11 +74,10 @@ public final class OversizedTransaction implements Rule {
           .forEach(batch -> problems.add(problem(batch, transaction)));
       transaction
           .timedCommits()
-          .forEach(
-              commit ->
-                  timeout(transaction, application)
-                      .filter(timeout -> commit.milliseconds() > timeout.number() / 2)
-                      .ifPresent(timeout -> problems.add(problem(commit, timeout, transaction))));
+          .forEach(commit ->
+              timeout(transaction, application)
+                  .filter(timeout -> commit.milliseconds() > timeout.number() / 2)
+                  .ifPresent(timeout -> problems.add(problem(commit, timeout, transaction))));
     }
     return problems;
   }
@@ -89,25 +86,22 @@ public final class OversizedTransaction implements Rule {
       TransactionScope transaction, KafkaApplication application) {
     return transaction
         .producer()
-        .flatMap(
-            producer ->
-                Amount.largest(
-                    Keys.TRANSACTION_TIMEOUT, ConfiguredClient.of(producer, application)));
+        .flatMap(producer ->
+            Amount.largest(Keys.TRANSACTION_TIMEOUT, ConfiguredClient.of(producer, application)));
   }
 
   private static Optional<Problem> batch(ConfiguredClient reading, TransactionScope transaction) {
     return reading
         .stated(Keys.MAX_POLL_RECORDS)
         .filter(records -> records.isFixed() && records.number().orElse(0) > MOST_RECORDS)
-        .map(
-            records ->
-                Problem.at(
-                        records.setting().site(),
-                        "%s, and each poll is one transaction.".formatted(reading.phrase(records)))
-                    .withWhy(WHY)
-                    .withFix(SettingFix.change(records.setting(), DEFAULT_POLL_RECORDS).text())
-                    .withConfidence(Confidence.HIGH)
-                    .withRelated(transaction.begin(), transaction.kind().phrase()));
+        .map(records ->
+            Problem.at(
+                    records.setting().site(),
+                    "%s, and each poll is one transaction.".formatted(reading.phrase(records)))
+                .withWhy(WHY)
+                .withFix(SettingFix.change(records.setting(), DEFAULT_POLL_RECORDS).text())
+                .withConfidence(Confidence.HIGH)
+                .withRelated(transaction.begin(), transaction.kind().phrase()));
   }
 
   private static Problem problem(CountedCommit commit, TransactionScope transaction) {

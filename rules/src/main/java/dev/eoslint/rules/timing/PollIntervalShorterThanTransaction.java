@@ -41,14 +41,11 @@ public final class PollIntervalShorterThanTransaction implements Rule {
     for (Pipeline pipeline : application.pipelines()) {
       pipeline
           .transaction()
-          .ifPresent(
-              transaction ->
-                  transaction
-                      .producer()
-                      .ifPresent(
-                          producer ->
-                              judge(pipeline, transaction, producer, application)
-                                  .forEach(problems::add)));
+          .ifPresent(transaction ->
+              transaction
+                  .producer()
+                  .ifPresent(producer ->
+                      judge(pipeline, transaction, producer, application).forEach(problems::add)));
     }
     return problems;
   }

@@ -81,9 +81,8 @@ public final class TransactionOutlivesTimeout implements Rule {
     if (waiting.longEnoughAlone().isEmpty()) {
       waiting
           .longestOfSum()
-          .ifPresent(
-              wait ->
-                  problems.add(problem(wait, waiting, sum(waiting)).withSeverity(Severity.ERROR)));
+          .ifPresent(wait ->
+              problems.add(problem(wait, waiting, sum(waiting)).withSeverity(Severity.ERROR)));
     }
     waiting
         .longestForEachRecord()

@@ -67,10 +67,9 @@ record TransactionTimeout(
     return producers.stream()
         .filter(ConfiguredClient::isTransactional)
         .filter(producer -> !producer.config().mentions(Keys.TWO_PHASE_COMMIT))
-        .flatMap(
-            producer ->
-                of(producer, Limit.of(application.brokerSettingsFor(producer.client().module())))
-                    .stream())
+        .flatMap(producer ->
+            of(producer, Limit.of(application.brokerSettingsFor(producer.client().module())))
+                .stream())
         .filter(timeout -> timeout.kind == kind)
         .toList();
   }
@@ -100,14 +99,11 @@ record TransactionTimeout(
       return Optional.empty();
     }
     return kindOf(number.getAsLong(), limit)
-        .filter(
-            kind ->
-                !producer.client().framework().needsLongTransactions()
-                    || (kind != Kind.LONG && kind != Kind.ABOVE_DEFAULT))
-        .map(
-            kind ->
-                new TransactionTimeout(
-                    kind, producer, stated.get(), limit.most(), limit.setting()));
+        .filter(kind ->
+            !producer.client().framework().needsLongTransactions()
+                || (kind != Kind.LONG && kind != Kind.ABOVE_DEFAULT))
+        .map(kind ->
+            new TransactionTimeout(kind, producer, stated.get(), limit.most(), limit.setting()));
   }
 
   private static Optional<Kind> kindOf(long timeout, Limit limit) {

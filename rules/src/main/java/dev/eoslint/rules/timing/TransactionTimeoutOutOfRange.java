@@ -69,11 +69,10 @@ public final class TransactionTimeoutOutOfRange implements Rule {
             TransactionTimeout.Kind.NOT_POSITIVE,
             TransactionTimeout.Kind.ABOVE_BROKER,
             TransactionTimeout.Kind.ABOVE_DEFAULT_OF_BROKER)
-        .flatMap(
-            kind ->
-                Stream.concat(
-                    TransactionTimeout.of(kind, application).stream(),
-                    TransactionTimeout.ofStreams(kind, application).stream()))
+        .flatMap(kind ->
+            Stream.concat(
+                TransactionTimeout.of(kind, application).stream(),
+                TransactionTimeout.ofStreams(kind, application).stream()))
         .map(TransactionTimeoutOutOfRange::problem);
   }
 

@@ -37,10 +37,8 @@ record Waiting(
     }
     return transaction
         .producer()
-        .flatMap(
-            producer ->
-                Amount.largest(
-                    Keys.TRANSACTION_TIMEOUT, ConfiguredClient.of(producer, application)))
+        .flatMap(producer ->
+            Amount.largest(Keys.TRANSACTION_TIMEOUT, ConfiguredClient.of(producer, application)))
         .map(
             timeout -> new Waiting(transaction, timeout, records(transaction, application), waits));
   }
@@ -49,12 +47,11 @@ record Waiting(
       TransactionScope transaction, KafkaApplication application) {
     List<Pipeline> pipelines =
         application.pipelines().stream()
-            .filter(
-                pipeline ->
-                    pipeline
-                        .transaction()
-                        .filter(other -> other.begin().equals(transaction.begin()))
-                        .isPresent())
+            .filter(pipeline ->
+                pipeline
+                    .transaction()
+                    .filter(other -> other.begin().equals(transaction.begin()))
+                    .isPresent())
             .toList();
     if (pipelines.size() != 1) {
       return Optional.empty();

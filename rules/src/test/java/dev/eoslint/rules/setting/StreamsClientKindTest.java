@@ -35,12 +35,11 @@ final class StreamsClientKindTest {
 
     assertThat(reached.settings())
         .singleElement()
-        .satisfies(
-            setting -> {
-              assertThat(written).endsWith(setting.key());
-              assertThat(setting.key()).doesNotContain("producer.", "consumer.");
-              assertThat(setting.spelling()).isEqualTo(written);
-            });
+        .satisfies(setting -> {
+          assertThat(written).endsWith(setting.key());
+          assertThat(setting.key()).doesNotContain("producer.", "consumer.");
+          assertThat(setting.spelling()).isEqualTo(written);
+        });
   }
 
   @ParameterizedTest

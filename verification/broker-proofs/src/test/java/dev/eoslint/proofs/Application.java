@@ -69,11 +69,10 @@ record Application(Stage stage, Path folder, Construction construction) {
             folder.toString(),
             stage.input().name(),
             stage.output().name());
-    streams.setUncaughtExceptionHandler(
-        exception -> {
-          failure.complete(exception);
-          return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
-        });
+    streams.setUncaughtExceptionHandler(exception -> {
+      failure.complete(exception);
+      return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+    });
     streams.start();
     return streams;
   }

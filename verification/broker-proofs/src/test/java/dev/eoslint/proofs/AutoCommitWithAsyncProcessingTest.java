@@ -28,10 +28,9 @@ final class AutoCommitWithAsyncProcessingTest {
     WRONG.on(wrong, Conversion.flawless(), wrong.output().without("o4"));
     Stage repaired =
         Stage.of(broker, "auto-commit-with-async-processing.repaired", "o1", "o2", "o3");
-    assertThatThrownBy(
-            () ->
-                REPAIRED.on(
-                    repaired, AutoCommitWithAsyncProcessingTest::outOfService, repaired.before(3)))
+    assertThatThrownBy(() ->
+            REPAIRED.on(
+                repaired, AutoCommitWithAsyncProcessingTest::outOfService, repaired.before(3)))
         .hasMessage("Not all records are processed.");
     repaired.input().write("o4");
     REPAIRED.on(repaired, Conversion.flawless(), repaired.output().without("o4"));

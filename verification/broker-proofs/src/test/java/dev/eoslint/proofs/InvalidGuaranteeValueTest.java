@@ -23,13 +23,9 @@ final class InvalidGuaranteeValueTest {
     topic.writeAndAbort("a1");
     topic.write("c1");
     Throwable refusal =
-        catchThrowable(
-            () ->
-                Wrong.follow(
-                    broker.bootstrapServers(),
-                    "invalid-guarantee-value.wrong",
-                    topic.name(),
-                    "c1"));
+        catchThrowable(() ->
+            Wrong.follow(
+                broker.bootstrapServers(), "invalid-guarantee-value.wrong", topic.name(), "c1"));
     List<String> repaired =
         Repaired.follow(
             broker.bootstrapServers(), "invalid-guarantee-value.repaired", topic.name(), "c1");

@@ -60,15 +60,14 @@ final class Line implements AutoCloseable {
   /** Holds back all answers from now on, for a while. */
   void holdAnswersFor(Duration time) {
     holdAnswers();
-    startDaemon(
-        () -> {
-          try {
-            Thread.sleep(time.toMillis());
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-          releaseAnswers();
-        });
+    startDaemon(() -> {
+      try {
+        Thread.sleep(time.toMillis());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      releaseAnswers();
+    });
   }
 
   /** Lets answers through again, those that were held back first. */

@@ -59,18 +59,15 @@ final class Observations {
 
   private void write(Observation observation) {
     List<Observation> observations = new ArrayList<>(all());
-    observations.removeIf(
-        old ->
-            old.rule().equals(observation.rule())
-                && (old.kafka().equals(observation.kafka()) || !old.isOfThisBuild()));
+    observations.removeIf(old ->
+        old.rule().equals(observation.rule())
+            && (old.kafka().equals(observation.kafka()) || !old.isOfThisBuild()));
     observations.add(observation);
     List<String> lines = new ArrayList<>(List.of(HEADER));
     observations.stream()
         .sorted(ORDER)
-        .forEach(
-            line ->
-                lines.add(
-                    String.join("\t", line.rule(), line.kafka(), line.harm(), line.repair())));
+        .forEach(line ->
+            lines.add(String.join("\t", line.rule(), line.kafka(), line.harm(), line.repair())));
     try {
       Files.writeString(file, String.join("\n", lines) + "\n");
     } catch (IOException e) {

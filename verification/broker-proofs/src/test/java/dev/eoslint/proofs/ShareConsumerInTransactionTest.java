@@ -38,11 +38,10 @@ final class ShareConsumerInTransactionTest {
   private static List<String> stopAndRestart(Stage stage, Function<Runnable, Run> program) {
     stage.input().write("o1");
     BooleanSupplier running = stage.output().without("o2");
-    assertThatThrownBy(
-            () ->
-                program
-                    .apply(ShareConsumerInTransactionTest::end)
-                    .on(stage, Conversion.flawless(), running))
+    assertThatThrownBy(() ->
+            program
+                .apply(ShareConsumerInTransactionTest::end)
+                .on(stage, Conversion.flawless(), running))
         .isInstanceOf(IllegalArgumentException.class);
     stage.input().write("o2");
     program.apply(() -> {}).on(stage, Conversion.flawless(), running);

@@ -23,12 +23,11 @@ final class TransactionOutlivesTimeoutTest {
     try (Wrong program =
         new Wrong(broker.bootstrapServers(), "transaction-outlives-timeout.wrong")) {
       failure =
-          catchThrowable(
-              () ->
-                  program.price(
-                      empty.name(),
-                      "a1",
-                      () -> Until.holds("the transaction has timed out", () -> isAborted(empty))));
+          catchThrowable(() ->
+              program.price(
+                  empty.name(),
+                  "a1",
+                  () -> Until.holds("the transaction has timed out", () -> isAborted(empty))));
     }
     Topic written = broker.createTopic("transaction-outlives-timeout.repaired");
     try (Repaired program =

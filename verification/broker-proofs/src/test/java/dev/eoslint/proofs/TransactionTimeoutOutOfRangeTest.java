@@ -21,13 +21,12 @@ final class TransactionTimeoutOutOfRangeTest {
   void theCoordinatorRefuses(Broker broker) {
     Topic topic = broker.createTopic("transaction-timeout-out-of-range");
     Throwable refusal =
-        catchThrowable(
-            () ->
-                Wrong.write(
-                    broker.bootstrapServers(),
-                    "transaction-timeout-out-of-range.wrong",
-                    topic.name(),
-                    "v1"));
+        catchThrowable(() ->
+            Wrong.write(
+                broker.bootstrapServers(),
+                "transaction-timeout-out-of-range.wrong",
+                topic.name(),
+                "v1"));
     Repaired.write(
         broker.bootstrapServers(), "transaction-timeout-out-of-range.repaired", topic.name(), "v2");
 

@@ -21,13 +21,12 @@ final class TransactionalProducerConfigConflictTest {
   void theProducerIsNotMade(Broker broker) {
     Topic topic = broker.createTopic("transactional-producer-config-conflict");
     Throwable refusal =
-        catchThrowable(
-            () ->
-                Wrong.write(
-                    broker.bootstrapServers(),
-                    "transactional-producer-config-conflict.wrong",
-                    topic.name(),
-                    "v1"));
+        catchThrowable(() ->
+            Wrong.write(
+                broker.bootstrapServers(),
+                "transactional-producer-config-conflict.wrong",
+                topic.name(),
+                "v1"));
     Repaired.write(
         broker.bootstrapServers(),
         "transactional-producer-config-conflict.repaired",

@@ -21,13 +21,12 @@ final class TwoPhaseCommitFlagWithoutEffectTest {
   void theProducerIsNotMade(Broker broker) {
     Topic topic = broker.createTopic("two-phase-commit-flag-without-effect");
     Throwable refusal =
-        catchThrowable(
-            () ->
-                Wrong.write(
-                    broker.bootstrapServers(),
-                    "two-phase-commit-flag-without-effect.wrong",
-                    topic.name(),
-                    "v1"));
+        catchThrowable(() ->
+            Wrong.write(
+                broker.bootstrapServers(),
+                "two-phase-commit-flag-without-effect.wrong",
+                topic.name(),
+                "v1"));
     Repaired.write(
         broker.bootstrapServers(),
         "two-phase-commit-flag-without-effect.repaired",

@@ -54,11 +54,10 @@ record Derivation(Production production, List<Derivation> parts) {
     private String filled(String text, Iterator<Derivation> next) {
       return Production.HOLE
           .matcher(text)
-          .replaceAll(
-              hole ->
-                  hole.group(2).equals("id")
-                      ? Integer.toString(++markers)
-                      : Matcher.quoteReplacement(write(next.next())));
+          .replaceAll(hole ->
+              hole.group(2).equals("id")
+                  ? Integer.toString(++markers)
+                  : Matcher.quoteReplacement(write(next.next())));
     }
   }
 }

@@ -107,13 +107,12 @@ final class Grammar {
         productions.stream()
             .filter(each -> each.holes().contains(hole))
             .min(
-                Comparator.comparing(
-                    (Production each) ->
-                        switch (each.sort()) {
-                          case "use" -> 0;
-                          case "int", "str", "do" -> 1;
-                          default -> 2;
-                        }))
+                Comparator.comparing((Production each) ->
+                    switch (each.sort()) {
+                      case "use" -> 0;
+                      case "int", "str", "do" -> 1;
+                      default -> 2;
+                    }))
             .orElseThrow();
     return derive(user, Scope.METHOD, 0, random).with(user.holes().indexOf(hole), part);
   }
@@ -147,10 +146,8 @@ final class Grammar {
             .toList();
     List<Production> plain =
         fitting.stream()
-            .filter(
-                each ->
-                    each.origin().startsWith("variables")
-                        && each.code().matches("[\\w$.()\\[\\] ;]+"))
+            .filter(each ->
+                each.origin().startsWith("variables") && each.code().matches("[\\w$.()\\[\\] ;]+"))
             .toList();
     boolean ends = depth <= 0 || (depth < DEPTH && random.nextInt(3) == 0);
     List<Production> offered = ends && !plain.isEmpty() && !sort.equals("set") ? plain : fitting;

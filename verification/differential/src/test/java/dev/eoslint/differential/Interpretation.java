@@ -98,13 +98,12 @@ final class Interpretation implements LibrarySemantics {
       call.argumentOrOpaque(0)
           .text()
           .map(Integer::valueOf)
-          .ifPresent(
-              marker -> {
-                markers.put(call.site(), marker);
-                call.argumentOrOpaque(1).alternatives().stream()
-                    .flatMap(value -> constants(value, call.state()))
-                    .forEach(seen.computeIfAbsent(marker, first -> new ArrayList<>())::add);
-              });
+          .ifPresent(marker -> {
+            markers.put(call.site(), marker);
+            call.argumentOrOpaque(1).alternatives().stream()
+                .flatMap(value -> constants(value, call.state()))
+                .forEach(seen.computeIfAbsent(marker, first -> new ArrayList<>())::add);
+          });
     }
     return Optional.of(AbstractValue.opaque());
   }
@@ -137,11 +136,10 @@ final class Interpretation implements LibrarySemantics {
     return values.stream()
         .filter(value -> !own.contains(Optional.empty()) && !own.contains(Optional.of(value)))
         .findFirst()
-        .map(
-            value ->
-                "marker %s sees '%s', but the interpreter has %s"
-                    .formatted(
-                        marker, value, own.stream().flatMap(Optional::stream).distinct().toList()));
+        .map(value ->
+            "marker %s sees '%s', but the interpreter has %s"
+                .formatted(
+                    marker, value, own.stream().flatMap(Optional::stream).distinct().toList()));
   }
 
   /** Returns what is wrong, unless the interpreter has exactly the values of the JVM. */

@@ -61,12 +61,10 @@ final class ListenerCheck {
         && Stream.concat(
                 result.findings().stream()
                     .flatMap(finding -> finding.unfolded().stream())
-                    .flatMap(
-                        finding ->
-                            Stream.concat(
-                                Stream.of(finding.site()),
-                                finding.counterexample().steps().stream()
-                                    .map(step -> step.site()))),
+                    .flatMap(finding ->
+                        Stream.concat(
+                            Stream.of(finding.site()),
+                            finding.counterexample().steps().stream().map(step -> step.site()))),
                 result.coverage().gaps().stream().map(CoverageGap::site))
             .anyMatch(site -> site.startLine() == line);
   }

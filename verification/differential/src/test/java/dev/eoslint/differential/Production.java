@@ -60,17 +60,15 @@ record Production(
   private static String observed(String text) {
     return OBSERVATION
         .matcher(text)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    switch (match.group(1)) {
-                      case "bool" -> "if (" + match.group(2) + ") $mark; else $mark;";
-                      case "int" -> seen("int", match.group(2), "seen# > $small");
-                      case "str" -> seen("String", match.group(2), "$word.equals(seen#)");
-                      case "mode" -> seen("Mode", match.group(2), "seen# == Mode.A");
-                      default ->
-                          throw new IllegalArgumentException("Unknown sort in " + match.group());
-                    }))
+        .replaceAll(match ->
+            Matcher.quoteReplacement(
+                switch (match.group(1)) {
+                  case "bool" -> "if (" + match.group(2) + ") $mark; else $mark;";
+                  case "int" -> seen("int", match.group(2), "seen# > $small");
+                  case "str" -> seen("String", match.group(2), "$word.equals(seen#)");
+                  case "mode" -> seen("Mode", match.group(2), "seen# == Mode.A");
+                  default -> throw new IllegalArgumentException("Unknown sort in " + match.group());
+                }))
         .replace("$mark", "mark($id)");
   }
 

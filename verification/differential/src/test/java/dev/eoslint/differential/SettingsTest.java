@@ -54,16 +54,14 @@ final class SettingsTest {
     Interpretation inListener = Interpretation.of(program, sources);
     // In a listener, a collection that may have been changed out of view is unknown.
     return run.entrySet().stream()
-        .flatMap(
-            seen ->
-                atStartup
-                    .difference(seen.getKey(), seen.getValue())
-                    .or(
-                        () ->
-                            inListener
-                                .disagreement(seen.getKey(), seen.getValue())
-                                .map(what -> "in a listener, " + what))
-                    .stream())
+        .flatMap(seen ->
+            atStartup
+                .difference(seen.getKey(), seen.getValue())
+                .or(() ->
+                    inListener
+                        .disagreement(seen.getKey(), seen.getValue())
+                        .map(what -> "in a listener, " + what))
+                .stream())
         .findFirst();
   }
 }

@@ -16,16 +16,13 @@ final class ShrinkerTest {
     Predicate<Derivation> fails = program -> program.toString().contains("total++");
     Derivation large =
         Stream.generate(() -> grammar.program(random))
-            .filter(
-                program ->
-                    program.toString().length() > 1500
-                        && !program.toString().contains("count++; total++"))
-            .filter(
-                program ->
-                    program
-                        .all()
-                        .anyMatch(
-                            part -> part.production().code().equals("$set") && fails.test(part)))
+            .filter(program ->
+                program.toString().length() > 1500
+                    && !program.toString().contains("count++; total++"))
+            .filter(program ->
+                program
+                    .all()
+                    .anyMatch(part -> part.production().code().equals("$set") && fails.test(part)))
             .findFirst()
             .orElseThrow();
 

@@ -30,14 +30,13 @@ record Billing(
             .start();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  try {
-                    running.close();
-                  } catch (Exception failure) {
-                    throw new IllegalStateException(failure);
-                  }
-                }));
+            new Thread(() -> {
+              try {
+                running.close();
+              } catch (Exception failure) {
+                throw new IllegalStateException(failure);
+              }
+            }));
   }
 
   String[] arguments() {

@@ -114,11 +114,10 @@ final class InconclusiveDrillTest extends DrillFixture {
     Drill drill =
         drill()
             .timeout(SHORT)
-            .application(
-                () -> {
-                  started.add(correct(Billing.Framework.PLAIN, false).start());
-                  return () -> {};
-                });
+            .application(() -> {
+              started.add(correct(Billing.Framework.PLAIN, false).start());
+              return () -> {};
+            });
 
     try {
       assertInconclusive(drill::redeliver, Reason.COULD_NOT_RUN, "still has members");

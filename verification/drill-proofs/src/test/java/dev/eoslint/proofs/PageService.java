@@ -57,13 +57,12 @@ record PageService(Map<String, String> files) {
     FILE.matcher(page.substring(page.indexOf("## The correct service")))
         .results()
         .forEach(block -> files.put(block.group(1), block.group(2)));
-    files.replaceAll(
-        (path, text) ->
-            path.endsWith(".java")
-                ? IMPORTS
-                    + text.replace("@RequiredArgsConstructor", "")
-                        .replace("private final", "@Autowired")
-                : text);
+    files.replaceAll((path, text) ->
+        path.endsWith(".java")
+            ? IMPORTS
+                + text.replace("@RequiredArgsConstructor", "")
+                    .replace("private final", "@Autowired")
+            : text);
     files.putAll(inboxOf(files, Files.createTempDirectory(scratch, "service")));
     return new PageService(files);
   }
@@ -105,11 +104,10 @@ record PageService(Map<String, String> files) {
         .forEach(block -> files.merge(block.group(1), block.group(2), PageService::edited));
     // The edits of eoslint:fix.
     return new PageService(files)
-        .with(
-            text ->
-                text.replace(
-                    "enable-auto-commit: true",
-                    "enable-auto-commit: false\n      isolation-level: read_committed"));
+        .with(text ->
+            text.replace(
+                "enable-auto-commit: true",
+                "enable-auto-commit: false\n      isolation-level: read_committed"));
   }
 
   /** The first and last line of a block find its place in the file. */

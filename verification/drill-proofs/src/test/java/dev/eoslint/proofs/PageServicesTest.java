@@ -87,13 +87,12 @@ final class PageServicesTest extends DrillFixture {
                     .toList())
             .all());
     PageService service =
-        shown.with(
-            text ->
-                text.replace("\"orders\"", '"' + name + '"')
-                    .replace("\"paid-orders\"", '"' + name + "-paid\"")
-                    .replace("groupId = \"billing\"", "groupId = \"" + name + '"')
-                    .replaceAll("https://\\w+\\.example", payments.url())
-                    .replace("FixedBackOff(5_000", "FixedBackOff(10"));
+        shown.with(text ->
+            text.replace("\"orders\"", '"' + name + '"')
+                .replace("\"paid-orders\"", '"' + name + "-paid\"")
+                .replace("groupId = \"billing\"", "groupId = \"" + name + '"')
+                .replaceAll("https://\\w+\\.example", payments.url())
+                .replace("FixedBackOff(5_000", "FixedBackOff(10"));
     ClassLoader usual = Thread.currentThread().getContextClassLoader();
     try (URLClassLoader loader = service.compileInto(folder)) {
       // The deserializer finds the class of its values there.

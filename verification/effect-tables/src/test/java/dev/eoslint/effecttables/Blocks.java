@@ -50,14 +50,13 @@ final class Blocks {
 
   private List<Block> find() {
     new TreeMap<>(catalogue.rules())
-        .forEach(
-            (type, rules) -> {
-              Block block =
-                  blocks.computeIfAbsent(
-                      rules, shared -> new Block(shared, new TreeSet<>(), new TreeSet<>()));
-              block.named().add(type);
-              block.reached().add(GENERATED.getOrDefault(type, type));
-            });
+        .forEach((type, rules) -> {
+          Block block =
+              blocks.computeIfAbsent(
+                  rules, shared -> new Block(shared, new TreeSet<>(), new TreeSet<>()));
+          block.named().add(type);
+          block.reached().add(GENERATED.getOrDefault(type, type));
+        });
     List<Block> all = new ArrayList<>(blocks.values());
     all.sort(Comparator.comparing(Block::name));
     boolean grew = true;

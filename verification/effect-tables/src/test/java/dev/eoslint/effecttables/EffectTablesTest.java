@@ -90,11 +90,10 @@ final class EffectTablesTest {
         .map(Jars.Method::name)
         .filter(name -> !name.equals("<init>") && !OF_OBJECT.contains(name))
         .filter(name -> block.rules().rule(name, Integer.MAX_VALUE).isEmpty())
-        .forEach(
-            name ->
-                methods
-                    .computeIfAbsent(Unlisted.of(CATALOGUE, type, name, 1), any -> new TreeSet<>())
-                    .add(name));
+        .forEach(name ->
+            methods
+                .computeIfAbsent(Unlisted.of(CATALOGUE, type, name, 1), any -> new TreeSet<>())
+                .add(name));
     return methods;
   }
 }

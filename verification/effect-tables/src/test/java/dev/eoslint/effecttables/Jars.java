@@ -37,13 +37,12 @@ final class Jars implements AutoCloseable {
         jars.add(jar);
         jar.stream()
             .filter(entry -> entry.getName().endsWith(".class"))
-            .forEach(
-                entry ->
-                    classes
-                        .computeIfAbsent(
-                            sourceName(entry.getName().replaceFirst("\\.class$", "")),
-                            name -> new ArrayList<>())
-                        .add(new Entry(jar, entry)));
+            .forEach(entry ->
+                classes
+                    .computeIfAbsent(
+                        sourceName(entry.getName().replaceFirst("\\.class$", "")),
+                        name -> new ArrayList<>())
+                    .add(new Entry(jar, entry)));
       }
     }
   }

@@ -92,18 +92,16 @@ final class CommittedKeyTableTest {
     List<String> minors =
         versions.stream().map(each -> new KafkaRelease(each, List.of()).minorVersion()).toList();
     return IntStream.range(0, versions.size())
-        .mapToObj(
-            index ->
-                new KafkaRelease(
-                    versions.get(index),
-                    rows.stream()
-                        .skip(1)
-                        .filter(row -> spans(row.get(2), index, minors))
-                        .map(
-                            row ->
-                                new KeyDefinition(
-                                    row.get(0), row.get(1), row.get(3), row.get(4), row.get(5)))
-                        .toList()))
+        .mapToObj(index ->
+            new KafkaRelease(
+                versions.get(index),
+                rows.stream()
+                    .skip(1)
+                    .filter(row -> spans(row.get(2), index, minors))
+                    .map(row ->
+                        new KeyDefinition(
+                            row.get(0), row.get(1), row.get(3), row.get(4), row.get(5)))
+                    .toList()))
         .toList();
   }
 

@@ -104,11 +104,10 @@ final class IdiomsTest {
     Pattern mark = Pattern.compile(regex);
     return IntStream.range(0, lines.size())
         .boxed()
-        .flatMap(
-            index ->
-                mark.matcher(lines.get(index))
-                    .results()
-                    .map(found -> (index + 1) + " " + found.group(1)))
+        .flatMap(index ->
+            mark.matcher(lines.get(index))
+                .results()
+                .map(found -> (index + 1) + " " + found.group(1)))
         .toList();
   }
 

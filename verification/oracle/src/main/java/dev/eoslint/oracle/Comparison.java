@@ -102,11 +102,10 @@ record Comparison(
   /** Says whether the verdict of an output or effect rules out a harm that was observed there. */
   boolean sinkTooStrong() {
     return observation.harms().stream()
-        .anyMatch(
-            harm -> {
-              List<Verdict> verdicts = pipelines.stream().flatMap(p -> at(harm, p)).toList();
-              return !verdicts.isEmpty() && verdicts.stream().allMatch(v -> denies(v, harm));
-            });
+        .anyMatch(harm -> {
+          List<Verdict> verdicts = pipelines.stream().flatMap(p -> at(harm, p)).toList();
+          return !verdicts.isEmpty() && verdicts.stream().allMatch(v -> denies(v, harm));
+        });
   }
 
   /**

@@ -44,20 +44,19 @@ final class ObservationCache {
 
   private static String print(Observation observation) {
     return observation.harms().stream()
-        .map(
-            h ->
-                "\t"
-                    + h.sink()
-                    + "\t"
-                    + h.kind()
-                    + "\t"
-                    + h.loss()
-                    + "\t"
-                    + h.evidence()
-                    + "\t"
-                    + String.join(" ", h.places())
-                    + "\t"
-                    + h.pastRetries())
+        .map(h ->
+            "\t"
+                + h.sink()
+                + "\t"
+                + h.kind()
+                + "\t"
+                + h.loss()
+                + "\t"
+                + h.evidence()
+                + "\t"
+                + String.join(" ", h.places())
+                + "\t"
+                + h.pastRetries())
         .collect(Collectors.joining("", "", "\n"));
   }
 

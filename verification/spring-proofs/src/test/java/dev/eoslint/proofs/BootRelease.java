@@ -41,18 +41,18 @@ final class BootRelease {
             ? "org.springframework.boot:spring-boot-starter-kafka"
             : "org.springframework.kafka:spring-kafka";
     return """
-        <project>
-          <modelVersion>4.0.0</modelVersion>
-          <parent>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-parent</artifactId>
-            <version>%s</version>
-          </parent>
-          <artifactId>relay</artifactId>
-          <dependencies>
-        %s  </dependencies>
-        </project>
-        """
+    <project>
+      <modelVersion>4.0.0</modelVersion>
+      <parent>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-parent</artifactId>
+        <version>%s</version>
+      </parent>
+      <artifactId>relay</artifactId>
+      <dependencies>
+    %s  </dependencies>
+    </project>
+    """
         .formatted(
             version,
             Stream.concat(

@@ -126,7 +126,8 @@ final class PastedHandlersTest {
         final KafkaTemplate<String, String> textTemplate;
         Relay(ProducerFactory<String, String> producers) {
           textTemplate = new KafkaTemplate<>(producers);
-        }""");
+        }\
+        """);
 
     rethrowAndDeclare(service.codeOf(SWALLOWED));
 

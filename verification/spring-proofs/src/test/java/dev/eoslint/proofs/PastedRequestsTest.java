@@ -81,7 +81,8 @@ final class PastedRequestsTest {
             .POST(HttpRequest.BodyPublishers.ofString(key)).build();
         if (http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() != 200) {
           throw new IllegalStateException(key);
-        }"""),
+        }\
+        """),
     OK_HTTP(
         "okhttp3.MediaType okhttp3.OkHttpClient okhttp3.Request okhttp3.RequestBody okhttp3.Response",
         "OkHttpClient http = new OkHttpClient();",
@@ -92,7 +93,8 @@ final class PastedRequestsTest {
           if (!response.isSuccessful()) {
             throw new IllegalStateException(key);
           }
-        }"""),
+        }\
+        """),
     APACHE(
         "org.apache.hc.client5.http.classic.methods.HttpPost org.apache.hc.client5.http.impl.classic.BasicHttpClientResponseHandler org.apache.hc.client5.http.impl.classic.CloseableHttpClient org.apache.hc.client5.http.impl.classic.HttpClients org.apache.hc.core5.http.io.entity.StringEntity",
         "CloseableHttpClient http = HttpClients.createDefault();",
@@ -100,7 +102,8 @@ final class PastedRequestsTest {
         HttpPost post = new HttpPost(url);
         post.setEntity(new StringEntity(key));
         /* fix */
-        http.execute(post, new BasicHttpClientResponseHandler());"""),
+        http.execute(post, new BasicHttpClientResponseHandler());\
+        """),
     URL_CONNECTION(
         "java.net.HttpURLConnection java.net.URL",
         "",
@@ -112,7 +115,8 @@ final class PastedRequestsTest {
         connection.getOutputStream().write(key.getBytes());
         if (connection.getResponseCode() != 200) {
           throw new IllegalStateException(key);
-        }"""),
+        }\
+        """),
     FEIGN("", "@Autowired Charges charges;", "charges.charge(key" + FIX + ");");
 
     private final String imports;

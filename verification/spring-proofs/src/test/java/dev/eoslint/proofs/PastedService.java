@@ -203,11 +203,10 @@ final class PastedService {
 
   private static String withImports(String source) {
     return Stream.of(IMPORTS.split("\\s+", 0))
-        .filter(
-            type ->
-                Pattern.compile("\\b" + type.substring(type.lastIndexOf('.') + 1) + "\\b")
-                    .matcher(source)
-                    .find())
+        .filter(type ->
+            Pattern.compile("\\b" + type.substring(type.lastIndexOf('.') + 1) + "\\b")
+                .matcher(source)
+                .find())
         .map("import %s;\n"::formatted)
         .collect(joining("", "package example;\n\n", source));
   }

@@ -36,10 +36,9 @@ record Agreement(List<Row> rows) {
     int harmful = count(Agreement::isHarmful);
     int harmless = count(row -> row.harm == Harm.NONE);
     List<Row> cleared =
-        where(
-            row ->
-                row.harm != Harm.NONE
-                    && (row.assessment.passes() || row.assessment.rulesOut(row.harm)));
+        where(row ->
+            row.harm != Harm.NONE
+                && (row.assessment.passes() || row.assessment.rulesOut(row.harm)));
     List<Row> missed = where(Agreement::isMissed);
     List<Row> refused = where(Agreement::isRefused);
     System.out.printf(
@@ -52,16 +51,15 @@ record Agreement(List<Row> rows) {
         cleared.size(),
         harmful - missed.size(),
         harmless - refused.size());
-    assertSoftly(
-        all -> {
-          all.assertThat(cleared).as("harm that is passed or ruled out").isEmpty();
-          all.assertThat(missed)
-              .as("harm that passes the default gate")
-              .hasSizeLessThanOrEqualTo(harmful / 10);
-          all.assertThat(refused)
-              .as("harmless listeners that fail with failOnUnchecked")
-              .hasSizeLessThanOrEqualTo(harmless / 20);
-        });
+    assertSoftly(all -> {
+      all.assertThat(cleared).as("harm that is passed or ruled out").isEmpty();
+      all.assertThat(missed)
+          .as("harm that passes the default gate")
+          .hasSizeLessThanOrEqualTo(harmful / 10);
+      all.assertThat(refused)
+          .as("harmless listeners that fail with failOnUnchecked")
+          .hasSizeLessThanOrEqualTo(harmless / 20);
+    });
   }
 
   /** Returns the listeners whose gate is not as their harm asks, within the marks or not. */

@@ -14,22 +14,21 @@ final class Bean {
     List<String> parameters =
         fields.stream().filter(field -> !field.startsWith("@PersistenceContext")).toList();
     return """
-        @Component
-        public class %1$s {
-        %2$s
-          public %1$s(%3$s) {
-        %4$s  }
+    @Component
+    public class %1$s {
+    %2$s
+      public %1$s(%3$s) {
+    %4$s  }
 
-        %5$s}
-        """
+    %5$s}
+    """
         .formatted(
             name,
             fields.stream()
-                .map(
-                    field ->
-                        parameters.contains(field)
-                            ? "private final " + field.replaceFirst("@\\S+ ", "")
-                            : field)
+                .map(field ->
+                    parameters.contains(field)
+                        ? "private final " + field.replaceFirst("@\\S+ ", "")
+                        : field)
                 .map("  %s;\n"::formatted)
                 .collect(joining()),
             String.join(", ", parameters),

@@ -41,13 +41,10 @@ final class Databases {
           .filter(name -> !name.matches(MIGRATIONS + "|payments"))
           .forEach(name -> database.execute("DELETE FROM " + name));
       if (names.contains("accounts")) {
-        Orders.CREDITS.forEach(
-            (name, credit) -> {
-              database
-                  .jdbc()
-                  .update("INSERT INTO accounts (id, credit) VALUES (?, ?)", name, credit);
-              database.jdbc().update("INSERT INTO customers VALUES (?)", name);
-            });
+        Orders.CREDITS.forEach((name, credit) -> {
+          database.jdbc().update("INSERT INTO accounts (id, credit) VALUES (?, ?)", name, credit);
+          database.jdbc().update("INSERT INTO customers VALUES (?)", name);
+        });
       }
     }
   }
@@ -62,17 +59,16 @@ final class Databases {
   /** Returns the sorted rows, without generated keys and the tables of migrations and the inbox. */
   List<String> rows() {
     List<String> rows = new ArrayList<>();
-    all.forEach(
-        (name, database) -> {
-          for (String table : database.names()) {
-            if (!table.matches(MIGRATIONS + "|kafka_inbox")) {
-              for (Map<String, Object> row : database.jdbc().queryForList("TABLE " + table)) {
-                row.remove("serial");
-                rows.add(name + "." + table + new TreeMap<>(row));
-              }
-            }
+    all.forEach((name, database) -> {
+      for (String table : database.names()) {
+        if (!table.matches(MIGRATIONS + "|kafka_inbox")) {
+          for (Map<String, Object> row : database.jdbc().queryForList("TABLE " + table)) {
+            row.remove("serial");
+            rows.add(name + "." + table + new TreeMap<>(row));
           }
-        });
+        }
+      }
+    });
     return rows.stream().sorted().toList();
   }
 

@@ -524,21 +524,19 @@ final class InboxClassTest {
       long now = System.currentTimeMillis();
       observer.execute(
           IntStream.range(0, 2000)
-              .mapToObj(
-                  index ->
-                      "('Billing.bill:%d', 'done', %d)"
-                          .formatted(1000 + index, index < old ? index : now))
+              .mapToObj(index ->
+                  "('Billing.bill:%d', 'done', %d)"
+                      .formatted(1000 + index, index < old ? index : now))
               .collect(Collectors.joining(", ", "INSERT INTO kafka_inbox VALUES ", "")));
       observer.execute(server == Server.MYSQL ? "ANALYZE TABLE kafka_inbox" : "ANALYZE");
       FutureTask<Integer> purge = new FutureTask<>(() -> inbox.purge(Duration.ofDays(7)));
       FutureTask<String> consumer =
-          new FutureTask<>(
-              () -> {
-                for (String id : List.of("0", "1010a", "2500a", "z")) {
-                  inbox.once(id, () -> inbox.pay("paid"));
-                }
-                return "done";
-              });
+          new FutureTask<>(() -> {
+            for (String id : List.of("0", "1010a", "2500a", "z")) {
+              inbox.once(id, () -> inbox.pay("paid"));
+            }
+            return "done";
+          });
 
       begin(TransactionDefinition.ISOLATION_DEFAULT);
       inbox

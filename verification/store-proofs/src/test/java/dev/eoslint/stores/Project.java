@@ -89,15 +89,15 @@ record Project(Parts parts, String boot, Path root) {
    */
   String listener(String name, String values, boolean transactional, String code) {
     return """
-        @Component
-        public class %s {
-          @Autowired KafkaTemplate<String, %s> kafka;
-        %s
-          @KafkaListener(topics = "in", groupId = "intake")
-          %spublic void on(Event event%s) throws Exception {
-        %s  }
-        }
-        """
+    @Component
+    public class %s {
+      @Autowired KafkaTemplate<String, %s> kafka;
+    %s
+      @KafkaListener(topics = "in", groupId = "intake")
+      %spublic void on(Event event%s) throws Exception {
+    %s  }
+    }
+    """
         .formatted(
             name,
             values,
@@ -110,13 +110,13 @@ record Project(Parts parts, String boot, Path root) {
   /** Returns a bean with one method, which is transactional if the store has a manager. */
   String service(String name, String signature, String code) {
     return """
-        @Component
-        public class %s {
-        %s
-          %spublic %s {
-        %s  }
-        }
-        """
+    @Component
+    public class %s {
+    %s
+      %spublic %s {
+    %s  }
+    }
+    """
         .formatted(name, fieldsOf(code), transaction(), signature, code.indent(4));
   }
 
@@ -161,11 +161,11 @@ record Project(Parts parts, String boot, Path root) {
 
   private String properties() {
     return """
-        spring.kafka.consumer.isolation-level=read_committed
-        spring.kafka.producer.transaction-id-prefix=intake-${random.uuid}-
-        %s%s
-        %s
-        """
+    spring.kafka.consumer.isolation-level=read_committed
+    spring.kafka.producer.transaction-id-prefix=intake-${random.uuid}-
+    %s%s
+    %s
+    """
         .formatted(parts.server().setting(boot), parts.text("url"), parts.text("properties"));
   }
 
@@ -188,30 +188,29 @@ record Project(Parts parts, String boot, Path root) {
     String dependencies =
         dependencies().stream()
             .map(artifact -> artifact.split(":", 0))
-            .map(
-                names ->
-                    "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>\n"
-                        .formatted(
-                            names[0],
-                            names[1],
-                            names.length > 2 ? "<version>" + names[2] + "</version>" : ""))
+            .map(names ->
+                "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>\n"
+                    .formatted(
+                        names[0],
+                        names[1],
+                        names.length > 2 ? "<version>" + names[2] + "</version>" : ""))
             .collect(joining());
     return """
-        <project>
-          <modelVersion>4.0.0</modelVersion>
-          <parent>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-parent</artifactId>
-            <version>%s</version>
-          </parent>
-          <artifactId>intake</artifactId>
-          <properties>
-            <java.version>17</java.version>
-          </properties>
-          <dependencies>
-        %s  </dependencies>
-        </project>
-        """
+    <project>
+      <modelVersion>4.0.0</modelVersion>
+      <parent>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-parent</artifactId>
+        <version>%s</version>
+      </parent>
+      <artifactId>intake</artifactId>
+      <properties>
+        <java.version>17</java.version>
+      </properties>
+      <dependencies>
+    %s  </dependencies>
+    </project>
+    """
         .formatted(boot, dependencies);
   }
 }

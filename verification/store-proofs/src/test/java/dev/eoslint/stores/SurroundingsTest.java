@@ -117,14 +117,13 @@ final class SurroundingsTest {
         byTwist(faulty),
         byTwist(withoutCode),
         withoutCode);
-    assertSoftly(
-        all -> {
-          all.assertThat(trials).isNotEmpty();
-          all.assertThat(faulty).as("services with a fault").isEmpty();
-          all.assertThat(withoutCode.size())
-              .as("services without code")
-              .isLessThanOrEqualTo(trials.size() / 5);
-        });
+    assertSoftly(all -> {
+      all.assertThat(trials).isNotEmpty();
+      all.assertThat(faulty).as("services with a fault").isEmpty();
+      all.assertThat(withoutCode.size())
+          .as("services without code")
+          .isLessThanOrEqualTo(trials.size() / 5);
+    });
   }
 
   private static Map<Twist, Long> byTwist(List<Trial> trials) {

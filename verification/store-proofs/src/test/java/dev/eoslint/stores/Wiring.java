@@ -209,11 +209,11 @@ record Wiring(Surroundings choices) {
         }
         """;
     return """
-        @Bean @Primary @ConfigurationProperties("shop.db")
-        DataSource shopDb() { return DataSourceBuilder.create().build(); }
-        @Bean %s@ConfigurationProperties("ledger.db")
-        DataSource ledgerDb() { return DataSourceBuilder.create().build(); }
-        """
+    @Bean @Primary @ConfigurationProperties("shop.db")
+    DataSource shopDb() { return DataSourceBuilder.create().build(); }
+    @Bean %s@ConfigurationProperties("ledger.db")
+    DataSource ledgerDb() { return DataSourceBuilder.create().build(); }
+    """
             .formatted(migrated)
         + (migrated.isEmpty() ? initializer : "")
         + client()
@@ -252,10 +252,10 @@ record Wiring(Surroundings choices) {
   private String managerBean(String primary, String name, String database) {
     boolean jpa = choices.client().isJpa();
     return """
-        @Bean %1$s%2$s %3$s(%4$s%5$s source) {
-          return new %2$s(source);
-        }
-        """
+    @Bean %1$s%2$s %3$s(%4$s%5$s source) {
+      return new %2$s(source);
+    }
+    """
         .formatted(
             primary,
             jpa ? "JpaTransactionManager" : "JdbcTransactionManager",

@@ -111,9 +111,8 @@ record AnalyzedUnits(
   private static long exhausted(Map<AnalysisUnit, UnitFacts> units) {
     return units.values().stream()
         .flatMap(unit -> unit.gaps().stream())
-        .filter(
-            gap ->
-                gap.kind() == CoverageGap.Kind.BUDGET_EXHAUSTED && gap.site().library().isEmpty())
+        .filter(gap ->
+            gap.kind() == CoverageGap.Kind.BUDGET_EXHAUSTED && gap.site().library().isEmpty())
         .count();
   }
 }

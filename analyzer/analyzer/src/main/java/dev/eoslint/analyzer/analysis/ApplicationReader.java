@@ -149,12 +149,11 @@ public final class ApplicationReader {
         new UnitModels(
             modules,
             IntStream.range(0, combinations.size())
-                .mapToObj(
-                    index ->
-                        new UnitModels.Combination(
-                            combinations.get(index).names(),
-                            stated.addTo(deployments.in(combinations.get(index))),
-                            analyzed.modelsIn(index)))
+                .mapToObj(index ->
+                    new UnitModels.Combination(
+                        combinations.get(index).names(),
+                        stated.addTo(deployments.in(combinations.get(index))),
+                        analyzed.modelsIn(index)))
                 .toList(),
             (parts, deployed) ->
                 Linker.link(
@@ -210,9 +209,8 @@ public final class ApplicationReader {
                 aboutKafka),
             (int)
                 reported.stream()
-                    .filter(
-                        file ->
-                            parsedSources.contains(file.path()) || Configurations.isRelevant(file))
+                    .filter(file ->
+                        parsedSources.contains(file.path()) || Configurations.isRelevant(file))
                     .count(),
             !sources.mattering(FileKind.JAVA).isEmpty()
                 || !aboutKafka.isEmpty()

@@ -26,9 +26,8 @@ record ConfigServer(JavaProject project, VariableSearch configuration, FactColle
     Set<String> seen =
         facts.consumers().stream()
             .flatMap(consumer -> consumer.settings("isolation.level"))
-            .flatMap(
-                setting ->
-                    Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()))
+            .flatMap(setting ->
+                Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()))
             .map(Site::file)
             .collect(Collectors.toSet());
     return Stream.concat(

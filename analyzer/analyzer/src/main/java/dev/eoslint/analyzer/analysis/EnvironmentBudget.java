@@ -35,14 +35,13 @@ final class EnvironmentBudget {
 
   /** Counts each new analysis of an application toward its limit. A reused one is free. */
   void charge(Map<AnalysisUnit, UnitFacts> units) {
-    units.forEach(
-        (unit, facts) -> {
-          if (unit.kind() == AnalysisUnit.Kind.APPLICATION) {
-            analyses
-                .computeIfAbsent(unit, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
-                .add(facts);
-          }
-        });
+    units.forEach((unit, facts) -> {
+      if (unit.kind() == AnalysisUnit.Kind.APPLICATION) {
+        analyses
+            .computeIfAbsent(unit, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
+            .add(facts);
+      }
+    });
   }
 
   /**
@@ -52,16 +51,15 @@ final class EnvironmentBudget {
   Optional<DeploymentEnvironment> admit(
       DeploymentEnvironment wanted, Predicate<AnalysisUnit> isAnalyzed) {
     List<ApplicationModule> modules = new ArrayList<>();
-    analyses.forEach(
-        (unit, done) -> {
-          Environment own = wanted.of(unit.main());
-          if (done.size() >= MOST_ANALYSES
-              && !own.equals(first.of(unit.main()))
-              && !isAnalyzed.test(unit)) {
-            refused.computeIfAbsent(unit, any -> new ArrayList<>()).add(own);
-            modules.addAll(unit.members());
-          }
-        });
+    analyses.forEach((unit, done) -> {
+      Environment own = wanted.of(unit.main());
+      if (done.size() >= MOST_ANALYSES
+          && !own.equals(first.of(unit.main()))
+          && !isAnalyzed.test(unit)) {
+        refused.computeIfAbsent(unit, any -> new ArrayList<>()).add(own);
+        modules.addAll(unit.members());
+      }
+    });
     return Optional.of(wanted.with(modules, first))
         .filter(rest -> modules.isEmpty() || !rest.equals(first));
   }

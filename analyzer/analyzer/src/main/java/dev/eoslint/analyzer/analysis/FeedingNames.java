@@ -41,32 +41,24 @@ record FeedingNames(KafkaApplication application, ConfigurationFiles files) {
         Stream.concat(
                 application.consumers().stream(),
                 application.consuming().assumedSettings().stream().map(AssumedSettings::source))
-            .flatMap(
-                consumer ->
-                    Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
-                        .flatMap(
-                            setting ->
-                                SettingResolver.possible(consumer, setting.key())
-                                    .flatMap(each -> namesOn(each.value()))
-                                    .map(
-                                        name ->
-                                            new FeedingName(setting, name, consumer.module()))));
+            .flatMap(consumer ->
+                Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
+                    .flatMap(setting ->
+                        SettingResolver.possible(consumer, setting.key())
+                            .flatMap(each -> namesOn(each.value()))
+                            .map(name -> new FeedingName(setting, name, consumer.module()))));
     Stream<FeedingName> ofIds =
         application.producers().stream()
-            .flatMap(
-                producer ->
-                    producer.identities().stream()
-                        .flatMap(id -> decidingNames(id.value()))
-                        .map(
-                            name ->
-                                new FeedingName(
-                                    MainSetting.TRANSACTIONAL_ID, name, producer.module())));
+            .flatMap(producer ->
+                producer.identities().stream()
+                    .flatMap(id -> decidingNames(id.value()))
+                    .map(name ->
+                        new FeedingName(MainSetting.TRANSACTIONAL_ID, name, producer.module())));
     return Stream.concat(ofConsumers, ofIds)
-        .filter(
-            each ->
-                PLAIN_NAME.matcher(each.name()).matches()
-                    && each.word().length() > 1
-                    && !LibraryName.GUARANTEE_KEY.matches(each.name()))
+        .filter(each ->
+            PLAIN_NAME.matcher(each.name()).matches()
+                && each.word().length() > 1
+                && !LibraryName.GUARANTEE_KEY.matches(each.name()))
         .distinct()
         .toList();
   }
@@ -127,13 +119,11 @@ record FeedingNames(KafkaApplication application, ConfigurationFiles files) {
   private Stream<ConfigEntry> entriesOn(Value value) {
     return originsOf(value)
         .filter(site -> !site.isInCode())
-        .flatMap(
-            site ->
-                files.file(site.file()).flatMap(files::read).stream()
-                    .flatMap(ConfigFile::entries)
-                    .filter(
-                        entry ->
-                            entry.site().contains(site) && !EmbeddedFile.isNamed(entry.key())));
+        .flatMap(site ->
+            files.file(site.file()).flatMap(files::read).stream()
+                .flatMap(ConfigFile::entries)
+                .filter(
+                    entry -> entry.site().contains(site) && !EmbeddedFile.isNamed(entry.key())));
   }
 
   private Stream<String> codeAt(Site site) {
@@ -142,12 +132,11 @@ record FeedingNames(KafkaApplication application, ConfigurationFiles files) {
         .filter(any -> site.endLine() - site.startLine() < MOST_LINES)
         .map(files::text)
         .stream()
-        .map(
-            text -> {
-              int start = text.offset(site.startLine(), site.startColumn());
-              return text.content()
-                  .substring(start, Math.max(start, text.offset(site.endLine(), site.endColumn())));
-            });
+        .map(text -> {
+          int start = text.offset(site.startLine(), site.startColumn());
+          return text.content()
+              .substring(start, Math.max(start, text.offset(site.endLine(), site.endColumn())));
+        });
   }
 
   private static Stream<Site> originsOf(Value value) {

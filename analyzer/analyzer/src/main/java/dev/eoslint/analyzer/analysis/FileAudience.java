@@ -79,11 +79,10 @@ record FileAudience(
 
   private List<ApplicationModule> receiversOf(SourceFile file) {
     return workspace.modules().all().stream()
-        .filter(
-            module ->
-                deployments.environments().getOrDefault(module, List.of()).stream()
-                    .flatMap(Environment::sources)
-                    .anyMatch(file.path()::equals))
+        .filter(module ->
+            deployments.environments().getOrDefault(module, List.of()).stream()
+                .flatMap(Environment::sources)
+                .anyMatch(file.path()::equals))
         .toList();
   }
 
@@ -94,9 +93,8 @@ record FileAudience(
     String path = file.path().substring(project.root().length());
     Deferred<Boolean> forAnother = new Deferred<>(() -> isForAnotherClient(file, around));
     Deferred<List<ApplicationModule>> mentioned =
-        new Deferred<>(
-            () ->
-                namedIn(workspace.configuration().text(file).withoutComments().content(), around));
+        new Deferred<>(() ->
+            namedIn(workspace.configuration().text(file).withoutComments().content(), around));
     return value -> {
       List<ApplicationModule> named = namedIn(path + "/" + keysAround(value), around);
       if (!named.isEmpty()) {
@@ -140,10 +138,8 @@ record FileAudience(
     return !SpringEnvironment.reads(file.name())
         && !Environments.isStage(stem)
         && workspace.configuration().ofKind(file.kind()).stream()
-            .anyMatch(
-                other ->
-                    other.folder().equals(file.folder())
-                        && !namedIn(other.name(), around).isEmpty());
+            .anyMatch(other ->
+                other.folder().equals(file.folder()) && !namedIn(other.name(), around).isEmpty());
   }
 
   /**
@@ -153,10 +149,9 @@ record FileAudience(
     Modules modules = workspace.modules();
     List<ApplicationModule> applications =
         among.stream()
-            .filter(
-                each ->
-                    (modules.applications().contains(each) || modules.isService(each))
-                        && !isConfigServer(each))
+            .filter(each ->
+                (modules.applications().contains(each) || modules.isService(each))
+                    && !isConfigServer(each))
             .toList();
     List<String> names =
         applications.stream()

@@ -29,21 +29,18 @@ final class GeneratedSources {
 
   GeneratedSources(List<Path> modules) {
     this.byName =
-        new Deferred<>(
-            () ->
-                modules.stream()
-                    .flatMap(module -> GeneratedFiles.in(module).stream())
-                    .collect(Collectors.groupingBy(FileNames::name)));
+        new Deferred<>(() ->
+            modules.stream()
+                .flatMap(module -> GeneratedFiles.in(module).stream())
+                .collect(Collectors.groupingBy(FileNames::name)));
   }
 
   /** Returns the file of a top-level type. One that cannot be read or parsed declares nothing. */
   Optional<JavaFile> declaring(String qualifiedName) {
     return asked
         .computeIfAbsent(qualifiedName, this::textOf)
-        .map(
-            text ->
-                new JavaFileParser()
-                    .parseDeclarations(new SourceText(qualifiedName + ".java", text)))
+        .map(text ->
+            new JavaFileParser().parseDeclarations(new SourceText(qualifiedName + ".java", text)))
         .filter(file -> file.packageName().equals(ClassPath.packageOf(qualifiedName)));
   }
 

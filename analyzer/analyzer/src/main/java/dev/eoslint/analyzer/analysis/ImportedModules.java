@@ -66,9 +66,8 @@ final class ImportedModules {
       for (JavaFile.Import imported : file.imports()) {
         declaring(imported.name(), file.packageName())
             .filter(module -> !modules.partsOf(importer).contains(module))
-            .ifPresent(
-                module ->
-                    missing.computeIfAbsent(importer, first -> new LinkedHashSet<>()).add(module));
+            .ifPresent(module ->
+                missing.computeIfAbsent(importer, first -> new LinkedHashSet<>()).add(module));
       }
     }
     addClientBeans(files, missing);

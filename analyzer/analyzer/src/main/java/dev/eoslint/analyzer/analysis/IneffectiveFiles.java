@@ -30,21 +30,16 @@ record IneffectiveFiles(
             .flatMap(StatedFile::keys)
             .collect(Collectors.toSet());
     return deployments.stated().stream()
-        .filter(
-            file ->
-                file.keys().findAny().isPresent()
-                    && hasMentions(file)
-                    && isAnalyzed(file, analyzed))
-        .filter(
-            file ->
-                file.keys()
-                    .filter(LibraryName.GUARANTEE_KEY::matches)
-                    .noneMatch(FRAMEWORK_KEY.asMatchPredicate().or(effective::contains)))
-        .map(
-            file ->
-                StatedFile.refusal(
-                    file.entry(),
-                    "no client gets its Kafka settings; name the part that holds them as FILE#KEY"))
+        .filter(file ->
+            file.keys().findAny().isPresent() && hasMentions(file) && isAnalyzed(file, analyzed))
+        .filter(file ->
+            file.keys()
+                .filter(LibraryName.GUARANTEE_KEY::matches)
+                .noneMatch(FRAMEWORK_KEY.asMatchPredicate().or(effective::contains)))
+        .map(file ->
+            StatedFile.refusal(
+                file.entry(),
+                "no client gets its Kafka settings; name the part that holds them as FILE#KEY"))
         .toList();
   }
 

@@ -129,14 +129,11 @@ final class LibraryBudget {
         overrun =
             jars.stream()
                 .max(Comparator.comparing(each -> byJar.getOrDefault(each, 0L)))
-                .map(
-                    heaviest ->
-                        new Overrun(
-                            share,
-                            share == Share.OTHER
-                                ? withRelatives(heaviest, jars)
-                                : List.of(heaviest),
-                            jars));
+                .map(heaviest ->
+                    new Overrun(
+                        share,
+                        share == Share.OTHER ? withRelatives(heaviest, jars) : List.of(heaviest),
+                        jars));
       }
     }
   }

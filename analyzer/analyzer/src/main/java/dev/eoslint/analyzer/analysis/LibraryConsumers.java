@@ -42,10 +42,9 @@ final class LibraryConsumers {
   static List<CoverageGap> gaps(SourceTree classPath, Frontend frontend, List<Flow> flows) {
     Set<String> followed =
         flows.stream()
-            .flatMap(
-                flow ->
-                    Stream.concat(
-                        Stream.of(flow.entry()), flow.consumer().map(Client::creation).stream()))
+            .flatMap(flow ->
+                Stream.concat(
+                    Stream.of(flow.entry()), flow.consumer().map(Client::creation).stream()))
             .flatMap(place -> place.library().stream())
             .collect(Collectors.toSet());
     Map<String, Endpoint> unfollowed = new TreeMap<>();
@@ -61,18 +60,16 @@ final class LibraryConsumers {
           .ifPresent(jar -> unfollowed.putIfAbsent(jar, endpoint));
     }
     List<CoverageGap> gaps = new ArrayList<>();
-    unfollowed.forEach(
-        (jar, endpoint) ->
-            nearestImport(endpoint, classPath, frontend)
-                .ifPresent(
-                    place ->
-                        gaps.add(
-                            new CoverageGap(
-                                place,
-                                CoverageGap.Kind.UNREACHED_CODE,
-                                "'%s' in %s consumes records, and its way to the application's code was not followed."
-                                    .formatted(endpoint.member(), jar),
-                                "If the application consumes through this library, review when it commits and what it does with a failure."))));
+    unfollowed.forEach((jar, endpoint) ->
+        nearestImport(endpoint, classPath, frontend)
+            .ifPresent(place ->
+                gaps.add(
+                    new CoverageGap(
+                        place,
+                        CoverageGap.Kind.UNREACHED_CODE,
+                        "'%s' in %s consumes records, and its way to the application's code was not followed."
+                            .formatted(endpoint.member(), jar),
+                        "If the application consumes through this library, review when it commits and what it does with a failure."))));
     return gaps;
   }
 

@@ -89,10 +89,9 @@ final class LibraryReading implements AutoCloseable {
         add(
             units.stream()
                 .flatMap(unit -> unit.unseenTypes().entrySet().stream())
-                .flatMap(
-                    each ->
-                        Stream.ofNullable(selections.get(each.getKey()))
-                            .map(selection -> selection.declaring(each.getValue()))));
+                .flatMap(each ->
+                    Stream.ofNullable(selections.get(each.getKey()))
+                        .map(selection -> selection.declaring(each.getValue()))));
     if (added) {
       drop(
           units.stream()
@@ -115,12 +114,10 @@ final class LibraryReading implements AutoCloseable {
     called.stream()
         .flatMap(type -> selection.classPath().lineageOf(type).stream())
         .sorted()
-        .flatMap(
-            type ->
-                visible.javaFilesNamed(Words.afterLastDot(type)).stream()
-                    .filter(
-                        file ->
-                            file.packageInLibrary().equals(Optional.of(ClassPath.packageOf(type)))))
+        .flatMap(type ->
+            visible.javaFilesNamed(Words.afterLastDot(type)).stream()
+                .filter(
+                    file -> file.packageInLibrary().equals(Optional.of(ClassPath.packageOf(type)))))
         .forEach(budget::count);
     return budget.overrun();
   }
@@ -148,10 +145,8 @@ final class LibraryReading implements AutoCloseable {
   private boolean hasHappenedBefore(LibraryBudget.Overrun overrun) {
     String application = Folders.parent(overrun.heaviest().get(0));
     return dropped.entrySet().stream()
-        .anyMatch(
-            jar ->
-                jar.getValue() == overrun.share()
-                    && Folders.parent(jar.getKey()).equals(application));
+        .anyMatch(jar ->
+            jar.getValue() == overrun.share() && Folders.parent(jar.getKey()).equals(application));
   }
 
   @CanIgnoreReturnValue

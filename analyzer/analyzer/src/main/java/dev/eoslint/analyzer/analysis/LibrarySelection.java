@@ -94,24 +94,18 @@ final class LibrarySelection {
       declared.imports().stream()
           .map(each -> ClassPath.packageOf(each.name()))
           .distinct()
-          .forEach(
-              used ->
-                  classPath
-                      .withPackage(used)
-                      .filter(
-                          jar ->
-                              Organizations.areSame(used, declared.packageName())
-                                  || (file.matters()
-                                      && jar.size() <= SMALL
-                                      && !isPartOfEngine(jar)))
-                      .forEach(wanted::add));
+          .forEach(used ->
+              classPath
+                  .withPackage(used)
+                  .filter(jar ->
+                      Organizations.areSame(used, declared.packageName())
+                          || (file.matters() && jar.size() <= SMALL && !isPartOfEngine(jar)))
+                  .forEach(wanted::add));
     }
     // A component scan also finds the classes that jars have in the application's packages.
     classPath.jars().stream()
-        .filter(
-            jar ->
-                jar.packages()
-                    .anyMatch(name -> scanned.stream().anyMatch((name + ".")::startsWith)))
+        .filter(jar ->
+            jar.packages().anyMatch(name -> scanned.stream().anyMatch((name + ".")::startsWith)))
         .forEach(wanted::add);
     return add(withRelatives(wanted));
   }
@@ -144,9 +138,8 @@ final class LibrarySelection {
   private boolean isSdk(Jar jar) {
     return !chosen.contains(jar)
         && jars.read(jar, classPath)
-            .filter(
-                library ->
-                    library.usedPackages().stream().anyMatch(REMOTE_CLIENTS.asMatchPredicate()))
+            .filter(library ->
+                library.usedPackages().stream().anyMatch(REMOTE_CLIENTS.asMatchPredicate()))
             .isPresent();
   }
 
@@ -212,12 +205,11 @@ final class LibrarySelection {
     String folder = pathOf(uniqueName(jar)) + "!/";
     library
         .files()
-        .forEach(
-            (entry, file) -> {
-              if (!hasSource(entry) && (entries.add(entry) || entry.startsWith("META-INF/"))) {
-                files.put(folder + entry, file);
-              }
-            });
+        .forEach((entry, file) -> {
+          if (!hasSource(entry) && (entries.add(entry) || entry.startsWith("META-INF/"))) {
+            files.put(folder + entry, file);
+          }
+        });
   }
 
   private String uniqueName(Jar jar) {
@@ -236,18 +228,16 @@ final class LibrarySelection {
   /** Returns a gap for each file of the class path that could not be read. */
   Stream<CoverageGap> gaps() {
     return classPath.listed().stream()
-        .flatMap(
-            file ->
-                jars
-                    .problemOf(file)
-                    .map(
-                        problem ->
-                            new CoverageGap(
-                                Site.startOf(pathOf(FileNames.name(file))),
-                                CoverageGap.Kind.UNREADABLE_FILE,
-                                "The library '%s' %s, so it was not read."
-                                    .formatted(FileNames.name(file), problem.getMessage()),
-                                problem.remedy()))
-                    .stream());
+        .flatMap(file ->
+            jars
+                .problemOf(file)
+                .map(problem ->
+                    new CoverageGap(
+                        Site.startOf(pathOf(FileNames.name(file))),
+                        CoverageGap.Kind.UNREADABLE_FILE,
+                        "The library '%s' %s, so it was not read."
+                            .formatted(FileNames.name(file), problem.getMessage()),
+                        problem.remedy()))
+                .stream());
   }
 }

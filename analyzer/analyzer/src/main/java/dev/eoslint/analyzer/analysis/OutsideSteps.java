@@ -32,10 +32,9 @@ final class OutsideSteps {
   /** Returns a sentence. Only a file in a language that is read can be named itself. */
   String of(OutsideValue value) {
     return partWith(value)
-            .map(
-                part ->
-                    "If production uses it, name '%s%s' under 'configuration' in .eoslint.yml."
-                        .formatted(file.path(), part.isEmpty() ? "" : "#" + part))
+            .map(part ->
+                "If production uses it, name '%s%s' under 'configuration' in .eoslint.yml."
+                    .formatted(file.path(), part.isEmpty() ? "" : "#" + part))
             .orElse(
                 "If production uses it, set the same value in a .env or properties file, and name that under 'configuration' in .eoslint.yml.")
         + " Otherwise list this file under 'exclude'.";
@@ -46,16 +45,14 @@ final class OutsideSteps {
     int line = value.assignment().site().startLine();
     return value
         .nameInApplication()
-        .or(
-            () ->
-                Optional.of(value.assignment().name())
-                    .filter(any -> file.kind() == FileKind.PROPERTIES))
-        .flatMap(
-            name ->
-                byLine.getOrDefault(line, List.of()).stream()
-                    .limit(OutsideValues.MOST_KEYS_IN_LINE)
-                    .flatMap(entry -> partAround(entry, name).stream())
-                    .findFirst());
+        .or(() ->
+            Optional.of(value.assignment().name())
+                .filter(any -> file.kind() == FileKind.PROPERTIES))
+        .flatMap(name ->
+            byLine.getOrDefault(line, List.of()).stream()
+                .limit(OutsideValues.MOST_KEYS_IN_LINE)
+                .flatMap(entry -> partAround(entry, name).stream())
+                .findFirst());
   }
 
   private static Optional<String> partAround(ConfigEntry entry, String name) {

@@ -53,26 +53,23 @@ record OutsideValue(MainSetting setting, Assignment assignment, Optional<Feeding
         .filter(setting -> MainSetting.namedIn(parent).noneMatch(setting::equals))
         .map(setting -> new OutsideValue(setting, assignment, Optional.empty()))
         .filter(each -> !OF_DATABASE.matcher(name).matches())
-        .filter(
-            each ->
-                each.setting != MainSetting.ISOLATION_LEVEL
-                    || !LEVEL_OF_DATABASE.matcher(assignment.value()).matches())
-        .filter(
-            each ->
-                each.nameInApplication().isPresent()
-                    || !NO_VALUE.matcher(assignment.value()).matches());
+        .filter(each ->
+            each.setting != MainSetting.ISOLATION_LEVEL
+                || !LEVEL_OF_DATABASE.matcher(assignment.value()).matches())
+        .filter(each ->
+            each.nameInApplication().isPresent()
+                || !NO_VALUE.matcher(assignment.value()).matches());
   }
 
   /** Returns the end of its name under which an application takes it as it is, if there is one. */
   Optional<String> nameInApplication() {
     String written = assignment.name();
-    return name.map(
-            fed ->
-                IntStream.range(0, written.length())
-                    .filter(start -> start == 0 || written.charAt(start - 1) == '.')
-                    .mapToObj(written::substring)
-                    .filter(end -> Words.joined(end).equals(Words.joined(fed.name())))
-                    .findFirst())
+    return name.map(fed ->
+            IntStream.range(0, written.length())
+                .filter(start -> start == 0 || written.charAt(start - 1) == '.')
+                .mapToObj(written::substring)
+                .filter(end -> Words.joined(end).equals(Words.joined(fed.name())))
+                .findFirst())
         .orElseGet(
             () -> FRAMEWORK_KEY.matcher(written).results().map(MatchResult::group).findFirst());
   }
@@ -83,16 +80,13 @@ record OutsideValue(MainSetting setting, Assignment assignment, Optional<Feeding
         ? EXPRESSION
             .matcher(assignment.value())
             .results()
-            .filter(
-                expression ->
-                    assignment.readByShell()
-                        || !ONLY_FOR_SHELL.matcher(expression.group()).lookingAt())
+            .filter(expression ->
+                assignment.readByShell() || !ONLY_FOR_SHELL.matcher(expression.group()).lookingAt())
             .flatMap(expression -> OPERAND.matcher(expression.group()).results())
             .map(MatchResult::group)
-            .anyMatch(
-                operand ->
-                    UNIQUE_OPERAND.matcher(operand).matches()
-                        || InstanceUniqueNames.isInstanceUnique(operand))
+            .anyMatch(operand ->
+                UNIQUE_OPERAND.matcher(operand).matches()
+                    || InstanceUniqueNames.isInstanceUnique(operand))
         : isSafe(setting, assignment.value());
   }
 

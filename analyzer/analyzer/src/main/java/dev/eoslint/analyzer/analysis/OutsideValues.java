@@ -73,16 +73,14 @@ final class OutsideValues {
   List<SourceFile> candidatesIn(SourceTree sources, Predicate<SourceFile> wanted) {
     return sources.containingAny(
         Stream.concat(sources.files().stream(), sources.otherTexts().stream())
-            .filter(
-                file ->
-                    !file.test()
-                        && !file.isInLibrary()
-                        && !NEVER_SETTINGS.contains(file.kind())
-                        && wanted.test(file))
-            .filter(
-                file ->
-                    !PROGRAM.matcher(file.name()).matches()
-                        || !(file.path().contains("src/main/") || file.name().equals("pom.xml")))
+            .filter(file ->
+                !file.test()
+                    && !file.isInLibrary()
+                    && !NEVER_SETTINGS.contains(file.kind())
+                    && wanted.test(file))
+            .filter(file ->
+                !PROGRAM.matcher(file.name()).matches()
+                    || !(file.path().contains("src/main/") || file.name().equals("pom.xml")))
             .toList(),
         words);
   }

@@ -27,15 +27,13 @@ record PresumedFiles(Workspace workspace, Deployments deployments, KafkaApplicat
   /** Returns the main settings whose values depend on a file that may not be loaded. */
   List<UnattachedSetting> settings() {
     return deployments.environments().keySet().stream()
-        .flatMap(
-            module ->
-                deployments
-                    .environmentsOf(module)
-                    .flatMap(environment -> decisiveEntries(module, environment))
-                    .flatMap(
-                        entry ->
-                            settingsMadeFrom(entry.site(), module)
-                                .map(setting -> unproven(setting, entry.site(), module))))
+        .flatMap(module ->
+            deployments
+                .environmentsOf(module)
+                .flatMap(environment -> decisiveEntries(module, environment))
+                .flatMap(entry ->
+                    settingsMadeFrom(entry.site(), module)
+                        .map(setting -> unproven(setting, entry.site(), module))))
         .distinct()
         .toList();
   }
@@ -59,12 +57,11 @@ record PresumedFiles(Workspace workspace, Deployments deployments, KafkaApplicat
                     .flatMap(file -> workspace.configuration().read(file).stream())
                     .toList(),
             environment.attached().stream()
-                .map(
-                    file ->
-                        file.loading() == Loading.PRESUMED
-                            ? new AttachedFile(
-                                file.name(), file.folder(), Loading.IF_NAMED, file.content())
-                            : file)
+                .map(file ->
+                    file.loading() == Loading.PRESUMED
+                        ? new AttachedFile(
+                            file.name(), file.folder(), Loading.IF_NAMED, file.content())
+                        : file)
                 .toList(),
             environment.variables(),
             new VariableReads());

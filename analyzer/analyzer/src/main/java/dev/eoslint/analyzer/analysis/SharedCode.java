@@ -61,10 +61,9 @@ final class SharedCode {
     return (method.declaration().isStatic() || method.declaration().annotations().isEmpty())
         && method.owner().lineage().stream()
             .flatMap(SharedCode::fieldTypes)
-            .noneMatch(
-                type ->
-                    clientTypes.contains(type.simpleName())
-                        || type.symbol().filter(callers::containsMemberOf).isPresent());
+            .noneMatch(type ->
+                clientTypes.contains(type.simpleName())
+                    || type.symbol().filter(callers::containsMemberOf).isPresent());
   }
 
   /** Returns where the shared helpers among {@code executed} are declared. */
@@ -91,16 +90,12 @@ final class SharedCode {
    */
   Stream<MethodSymbol> calledByFramework(EntryPoints entries) {
     return unused.stream()
-        .filter(
-            file ->
-                runUncalled.contains(file)
-                    && !file.isInLibrary()
-                    && !services.keepToThemselves(file))
+        .filter(file ->
+            runUncalled.contains(file) && !file.isInLibrary() && !services.keepToThemselves(file))
         .flatMap(file -> entries.in(file).stream())
-        .filter(
-            method ->
-                method.declaration().annotations().stream()
-                    .anyMatch(each -> !each.simpleName().equals("Override")));
+        .filter(method ->
+            method.declaration().annotations().stream()
+                .anyMatch(each -> !each.simpleName().equals("Override")));
   }
 
   /** Returns the files that the unit has called, extends or starts, each of them only once. */

@@ -136,10 +136,9 @@ final class UnitAnalysis {
         project.sources().files().stream()
             .filter(Configurations::isRelevant)
             .filter(file -> !project.mentions(file.name() + '"'))
-            .filter(
-                file ->
-                    foreign.stream()
-                        .anyMatch(code -> project.contentOf(code).contains(file.name() + '"')))
+            .filter(file ->
+                foreign.stream()
+                    .anyMatch(code -> project.contentOf(code).contains(file.name() + '"')))
             .map(SourceFile::path);
     return Stream.concat(claimed.stream(), named).collect(Collectors.toSet());
   }
@@ -279,18 +278,15 @@ final class UnitAnalysis {
     runRemaining(
         Stream.concat(shared.calledByFramework(entries), methods.stream()).toList(), interpreter);
     Set<String> claimed = runSharedCode(shared, entries, interpreter);
-    sessions.forEach(
-        session ->
-            session.runUnreached(
-                interpreter,
-                file -> own.contains(file) || claimed.contains(file.path()),
-                this::isClaimed));
+    sessions.forEach(session ->
+        session.runUnreached(
+            interpreter,
+            file -> own.contains(file) || claimed.contains(file.path()),
+            this::isClaimed));
     entries.types().stream()
         .filter(type -> type.source().filter(own::contains).isPresent())
-        .forEach(
-            type ->
-                interpreter.createUnreadClients(
-                    type, () -> facts.startExecution(Optional.empty())));
+        .forEach(type ->
+            interpreter.createUnreadClients(type, () -> facts.startExecution(Optional.empty())));
     sessions.forEach(DialectSession::finish);
     sessions.forEach(DialectSession::conclude);
     facts.sightings().stream()

@@ -41,9 +41,8 @@ record UnitFacts(
   /** Adds the facts of another part of the same unit. */
   UnitFacts and(UnitFacts other) {
     Map<ApplicationModule, Set<String>> unseen = new HashMap<>(unseenTypes);
-    other.unseenTypes.forEach(
-        (module, types) ->
-            unseen.merge(module, types, (own, more) -> new LinkedHashSet<>(union(own, more))));
+    other.unseenTypes.forEach((module, types) ->
+        unseen.merge(module, types, (own, more) -> new LinkedHashSet<>(union(own, more))));
     return new UnitFacts(
         Linker.join(model, other.model),
         Claims.union(List.of(claimed, other.claimed)),

@@ -44,13 +44,12 @@ record UnitInputs(
     return new UnitInputs(
         unit,
         visible.stream()
-            .map(
-                module ->
-                    new VisibleModule(
-                        module,
-                        graph.isService(module),
-                        graph.dependenciesOf(module),
-                        graph.isPackaged(module)))
+            .map(module ->
+                new VisibleModule(
+                    module,
+                    graph.isService(module),
+                    graph.dependenciesOf(module),
+                    graph.isPackaged(module)))
             .toList(),
         versionsOf(visible, workspace.versions()),
         workspace.activeProfiles(),
@@ -59,10 +58,9 @@ record UnitInputs(
             visible.stream().map(module -> claims.getOrDefault(module, Claims.NONE)).toList()),
         workspace
             .demand()
-            .within(
-                entry ->
-                    workspace.files().treeOf(visible).file(entry.file()).isPresent()
-                        || entry.library().isPresent()));
+            .within(entry ->
+                workspace.files().treeOf(visible).file(entry.file()).isPresent()
+                    || entry.library().isPresent()));
   }
 
   private static KafkaVersions versionsOf(List<ApplicationModule> modules, KafkaVersions all) {

@@ -74,11 +74,10 @@ public record UnitModels(
   /** Returns the models that the project would have with only these units. */
   public List<DeployedModel> deployed(Set<AnalysisUnit> units) {
     return combinations.stream()
-        .map(
-            each ->
-                new DeployedModel(
-                    each.environments(),
-                    linker.apply(each.modelsOf(units).toList(), each.deployments())))
+        .map(each ->
+            new DeployedModel(
+                each.environments(),
+                linker.apply(each.modelsOf(units).toList(), each.deployments())))
         .toList();
   }
 

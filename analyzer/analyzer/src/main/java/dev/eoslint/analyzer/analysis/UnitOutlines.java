@@ -33,11 +33,10 @@ final class UnitOutlines implements Outlines {
     this.classPath = classPath;
     this.generated = generated;
     this.schemas =
-        new Deferred<>(
-            () ->
-                sources.files(FileKind.MESSAGE_SCHEMA).stream()
-                    .map(file -> sources.derived(file, SCHEMA))
-                    .toList());
+        new Deferred<>(() ->
+            sources.files(FileKind.MESSAGE_SCHEMA).stream()
+                .map(file -> sources.derived(file, SCHEMA))
+                .toList());
   }
 
   /** A schema comes before its generated class, which may be stale or not there yet. */
@@ -65,15 +64,14 @@ final class UnitOutlines implements Outlines {
             List.of(),
             outline.parents().stream().map(parent -> written(parent, site)).toList(),
             outline.fields().stream()
-                .map(
-                    field ->
-                        new Variable(
-                            site,
-                            field.name(),
-                            written(field.type(), site),
-                            Optional.empty(),
-                            Set.of(),
-                            annotationsOf(field, site)))
+                .map(field ->
+                    new Variable(
+                        site,
+                        field.name(),
+                        written(field.type(), site),
+                        Optional.empty(),
+                        Set.of(),
+                        annotationsOf(field, site)))
                 .toList(),
             outline.methods().stream().map(method -> method(method, site)).toList(),
             List.of(),
@@ -88,10 +86,8 @@ final class UnitOutlines implements Outlines {
   private static Method method(ClassOutline.Member method, Site site) {
     List<Variable> parameters =
         method.parameters().stream()
-            .map(
-                type ->
-                    new Variable(
-                        site, "", written(type, site), Optional.empty(), Set.of(), List.of()))
+            .map(type ->
+                new Variable(site, "", written(type, site), Optional.empty(), Set.of(), List.of()))
             .toList();
     return new Method(
         site,

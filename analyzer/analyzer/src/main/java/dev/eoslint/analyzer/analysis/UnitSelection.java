@@ -61,10 +61,9 @@ record UnitSelection(Workspace workspace, List<AnalysisUnit> units) {
         units.stream()
             .filter(unit -> unit.kind() == AnalysisUnit.Kind.SHARED_LIBRARY)
             .filter(unit -> !Collections.disjoint(used, unit.members()))
-            .filter(
-                unit ->
-                    Inventory.filesWithListeners(workspace.files().treeOf(unit.members()))
-                        .anyMatch(file -> !run.contains(file.path())))
+            .filter(unit ->
+                Inventory.filesWithListeners(workspace.files().treeOf(unit.members()))
+                    .anyMatch(file -> !run.contains(file.path())))
             .toList());
   }
 
@@ -97,14 +96,12 @@ record UnitSelection(Workspace workspace, List<AnalysisUnit> units) {
       if (!names.isEmpty() && !analysed.containsKey(unit)) {
         Set<String> found = new HashSet<>();
         visibleFiles(unit)
-            .forEach(
-                file ->
-                    found.addAll(
-                        byFile.computeIfAbsent(
-                            file,
-                            unread ->
-                                occurring(
-                                    sought, workspace.configuration().text(file).content()))));
+            .forEach(file ->
+                found.addAll(
+                    byFile.computeIfAbsent(
+                        file,
+                        unread ->
+                            occurring(sought, workspace.configuration().text(file).content()))));
         unit.members().stream()
             .flatMap(module -> workspace.environment().variables(module).values().stream())
             .forEach(value -> found.addAll(occurring(sought, value.display())));
@@ -175,10 +172,9 @@ record UnitSelection(Workspace workspace, List<AnalysisUnit> units) {
             .flatMap(unit -> unit.members().stream())
             .collect(Collectors.toSet());
     return units.stream()
-        .filter(
-            unit ->
-                chosen.contains(unit)
-                    || (unit.kind() == AnalysisUnit.Kind.APPLICATION && sees(unit, shared)))
+        .filter(unit ->
+            chosen.contains(unit)
+                || (unit.kind() == AnalysisUnit.Kind.APPLICATION && sees(unit, shared)))
         .toList();
   }
 

@@ -50,20 +50,18 @@ record UnseenServers(
     PackagedSettings packaged = new PackagedSettings(workspace.configuration(), modules);
     ServedConfiguration served = new ServedConfiguration(workspace.configuration(), modules);
     return open.stream()
-        .flatMap(
-            module ->
-                importOf(module, packaged)
-                    .filter(any -> !served.isInViewFor(module) && !hasServedFiles(module))
-                    .stream()
-                    .map(
-                        site ->
-                            new UnattachedSetting(
-                                MainSetting.TRANSACTIONAL_ID,
-                                site,
-                                Set.of(module),
-                                !sends(modules.deployedWith(module)),
-                                "This gets settings from a server whose files were not read, so whether the application uses Kafka transactions is not known.",
-                                "Name the file that the server gives production under 'configuration' in .eoslint.yml, or with --configuration.")))
+        .flatMap(module ->
+            importOf(module, packaged)
+                .filter(any -> !served.isInViewFor(module) && !hasServedFiles(module))
+                .stream()
+                .map(site ->
+                    new UnattachedSetting(
+                        MainSetting.TRANSACTIONAL_ID,
+                        site,
+                        Set.of(module),
+                        !sends(modules.deployedWith(module)),
+                        "This gets settings from a server whose files were not read, so whether the application uses Kafka transactions is not known.",
+                        "Name the file that the server gives production under 'configuration' in .eoslint.yml, or with --configuration.")))
         .toList();
   }
 
@@ -87,11 +85,10 @@ record UnseenServers(
   private boolean sends(List<ApplicationModule> parts) {
     return !ofModules(application.producers(), parts).isEmpty()
         || endpoints.stream()
-            .anyMatch(
-                each ->
-                    !each.role().consumes()
-                        && each.broker() == Endpoint.Broker.KAFKA
-                        && parts.contains(workspace.modules().owning(each.site().file())));
+            .anyMatch(each ->
+                !each.role().consumes()
+                    && each.broker() == Endpoint.Broker.KAFKA
+                    && parts.contains(workspace.modules().owning(each.site().file())));
   }
 
   private static <T extends Client> List<T> ofModules(
@@ -114,22 +111,20 @@ record UnseenServers(
     Stream<Site> ofBootstrap =
         documents.stream()
             .filter(document -> Folders.name(document.path()).startsWith("bootstrap"))
-            .filter(
-                any ->
-                    workspace
-                        .modules()
-                        .dependenciesOf(module)
-                        .contains("org.springframework.cloud:spring-cloud-starter-config"))
+            .filter(any ->
+                workspace
+                    .modules()
+                    .dependenciesOf(module)
+                    .contains("org.springframework.cloud:spring-cloud-starter-config"))
             .map(document -> Site.startOf(document.path()));
     boolean turnedOff =
         packaged.texts(module, "spring.cloud.config.enabled").anyMatch("false"::equals);
     return documents.stream()
         .flatMap(RemoteSources::usedByDefault)
-        .filter(
-            entry ->
-                !(turnedOff
-                    && (entry.value().contains("configserver:")
-                        || entry.key().startsWith("spring.cloud.config."))))
+        .filter(entry ->
+            !(turnedOff
+                && (entry.value().contains("configserver:")
+                    || entry.key().startsWith("spring.cloud.config."))))
         .map(ConfigEntry::site)
         .findFirst()
         .or(ofVariables::findFirst)
@@ -158,10 +153,9 @@ record UnseenServers(
   private static boolean isNamedFor(ApplicationModule module, SourceFile file) {
     return !SpringEnvironment.reads(file.name())
         && module.names().stream()
-            .anyMatch(
-                name ->
-                    file.name().startsWith(name + ".")
-                        || (file.name().startsWith(name + "-")
-                            && Environments.isProduction(file.name().substring(name.length()))));
+            .anyMatch(name ->
+                file.name().startsWith(name + ".")
+                    || (file.name().startsWith(name + "-")
+                        && Environments.isProduction(file.name().substring(name.length()))));
   }
 }

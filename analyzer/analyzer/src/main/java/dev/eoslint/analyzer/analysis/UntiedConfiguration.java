@@ -114,28 +114,22 @@ final class UntiedConfiguration {
         Stream.concat(
                 reported.stream().filter(open::containsKey),
                 open.keySet().stream().filter(file -> file.kind() == FileKind.OTHER_TEXT))
-            .flatMap(
-                file ->
-                    open.getOrDefault(file, List.of()).stream()
-                        .limit(1)
-                        .flatMap(first -> gapsOf(file, first)));
+            .flatMap(file ->
+                open.getOrDefault(file, List.of()).stream()
+                    .limit(1)
+                    .flatMap(first -> gapsOf(file, first)));
     Stream<UnattachedSetting> ofOverlays =
         unrendered()
-            .filter(
-                each ->
-                    deployments.gaps().stream()
-                        .noneMatch(gap -> gap.site().file().equals(each.site().file())));
+            .filter(each ->
+                deployments.gaps().stream()
+                    .noneMatch(gap -> gap.site().file().equals(each.site().file())));
     return Stream.concat(
             ofFiles,
             Stream.of(ofOverlays, servers.stream(), presumed.stream())
                 .flatMap(Function.identity())
-                .map(
-                    each ->
-                        new CoverageGap(
-                            each.site(),
-                            CoverageGap.Kind.UNKNOWN_SETTING,
-                            each.reason(),
-                            each.step()))
+                .map(each ->
+                    new CoverageGap(
+                        each.site(), CoverageGap.Kind.UNKNOWN_SETTING, each.reason(), each.step()))
                 .distinct())
         .toList();
   }
@@ -165,15 +159,13 @@ final class UntiedConfiguration {
         .filter(producer -> !producer.identities().isEmpty())
         .map(Producer::module)
         .distinct()
-        .flatMap(
-            module ->
-                deployments
-                    .environmentsOf(module)
-                    .flatMap(each -> each.unrendered().stream())
-                    .flatMap(
-                        part ->
-                            Stream.of(MainSetting.values())
-                                .map(setting -> unattached(setting, part, module))));
+        .flatMap(module ->
+            deployments
+                .environmentsOf(module)
+                .flatMap(each -> each.unrendered().stream())
+                .flatMap(part ->
+                    Stream.of(MainSetting.values())
+                        .map(setting -> unattached(setting, part, module))));
   }
 
   private static UnattachedSetting unattached(
@@ -197,17 +189,14 @@ final class UntiedConfiguration {
             application.clients().stream(),
             application.consuming().assumedSettings().stream().map(AssumedSettings::source))
         .flatMap(client -> client.configs().stream())
-        .flatMap(
-            config ->
-                Stream.concat(
-                    config.settings().stream(),
-                    config.ignored().stream().map(IgnoredSetting::setting)))
+        .flatMap(config ->
+            Stream.concat(
+                config.settings().stream(), config.ignored().stream().map(IgnoredSetting::setting)))
         .filter(setting -> LibraryName.GUARANTEE_KEY.matches(setting.key()))
-        .forEach(
-            setting ->
-                tie(
-                    Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()),
-                    MainSetting.namedIn(setting.key()).toList()));
+        .forEach(setting ->
+            tie(
+                Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()),
+                MainSetting.namedIn(setting.key()).toList()));
     application.producers().stream()
         .flatMap(producer -> producer.identities().stream())
         .forEach(id -> tie(id.value().origins().stream(), List.of(MainSetting.TRANSACTIONAL_ID)));
@@ -219,10 +208,9 @@ final class UntiedConfiguration {
   private void tie(Stream<Site> sites, List<MainSetting> settings) {
     sites
         .map(Site::file)
-        .forEach(
-            file ->
-                tied.computeIfAbsent(file, first -> EnumSet.noneOf(MainSetting.class))
-                    .addAll(isValuesFile(file) ? settings : List.of(MainSetting.values())));
+        .forEach(file ->
+            tied.computeIfAbsent(file, first -> EnumSet.noneOf(MainSetting.class))
+                .addAll(isValuesFile(file) ? settings : List.of(MainSetting.values())));
   }
 
   private static boolean isValuesFile(String path) {
@@ -241,22 +229,20 @@ final class UntiedConfiguration {
     List<Site> embedded =
         workspace.configuration().read(file).stream()
             .flatMap(ConfigFile::entries)
-            .filter(
-                entry ->
-                    EmbeddedFile.isNamed(entry.key())
-                        && LibraryName.GUARANTEE_KEY.matches(entry.value()))
+            .filter(entry ->
+                EmbeddedFile.isNamed(entry.key())
+                    && LibraryName.GUARANTEE_KEY.matches(entry.value()))
             .map(ConfigEntry::keySite)
             .toList();
     return (embedded.isEmpty() && !application.flows().isEmpty()
             ? Stream.of(first.site())
             : embedded.stream())
-        .map(
-            site ->
-                new CoverageGap(
-                    site,
-                    CoverageGap.Kind.UNKNOWN_SETTING,
-                    "The Kafka settings in this file were not checked: no client is seen to get them.",
-                    first.step()));
+        .map(site ->
+            new CoverageGap(
+                site,
+                CoverageGap.Kind.UNKNOWN_SETTING,
+                "The Kafka settings in this file were not checked: no client is seen to get them.",
+                first.step()));
   }
 
   private boolean isPackaged(SourceFile file) {
@@ -275,10 +261,9 @@ final class UntiedConfiguration {
         && workspace.activeProfiles().isEmpty()
         && deployments
             .environmentsOf(owner)
-            .allMatch(
-                each ->
-                    each.activation() != ProfileActivation.OPEN
-                        && !Environments.isProduction(each.name()))
+            .allMatch(each ->
+                each.activation() != ProfileActivation.OPEN
+                    && !Environments.isProduction(each.name()))
         && application.clients().stream()
             .filter(client -> client.module().equals(owner))
             .flatMap(client -> client.configs().stream())
@@ -357,10 +342,9 @@ final class UntiedConfiguration {
         !harmsAny,
         value
             .name()
-            .map(
-                name ->
-                    "This sets %s, which %s is made from, but no client is seen to get it."
-                        .formatted(name.name(), setting.key()))
+            .map(name ->
+                "This sets %s, which %s is made from, but no client is seen to get it."
+                    .formatted(name.name(), setting.key()))
             .orElseGet(
                 () -> "This may set %s, but no client is seen to get it.".formatted(setting.key())),
         step);
@@ -398,17 +382,14 @@ final class UntiedConfiguration {
                 .map(id -> Provenance.differs(id.value()))
                 .toList()
             : consumersOf(meant)
-                .flatMap(
-                    consumer ->
-                        new SettingResolver(application)
-                            .candidates(consumer, setting.key()).stream())
+                .flatMap(consumer ->
+                    new SettingResolver(application).candidates(consumer, setting.key()).stream())
                 .filter(each -> !each.has(Doubt.DEPLOYED_PROFILE))
-                .map(
-                    each ->
-                        !each.has(Doubt.EXAMPLE)
-                            && each.value()
-                                .filter(own -> OutsideValue.isSafe(setting, own))
-                                .isPresent())
+                .map(each ->
+                    !each.has(Doubt.EXAMPLE)
+                        && each.value()
+                            .filter(own -> OutsideValue.isSafe(setting, own))
+                            .isPresent())
                 .toList();
     return !safe.isEmpty() && !safe.contains(false);
   }
@@ -420,9 +401,8 @@ final class UntiedConfiguration {
   /** Returns whether a file that the user has named gives the clients the same value. */
   private boolean isRestated(OutsideValue value, Set<ApplicationModule> meant) {
     return deployments.stated().stream()
-        .filter(
-            file ->
-                reachesClient(file.entry().file()) && meant.stream().anyMatch(file.entry()::covers))
+        .filter(file ->
+            reachesClient(file.entry().file()) && meant.stream().anyMatch(file.entry()::covers))
         .flatMap(StatedFile::assignments)
         .flatMap(values::of)
         .anyMatch(value::isRestatedBy);

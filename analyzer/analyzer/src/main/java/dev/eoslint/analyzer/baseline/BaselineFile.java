@@ -330,11 +330,10 @@ public final class BaselineFile {
 
   private Severity severity(String word, int line) throws BaselineException {
     return Severity.of(word)
-        .orElseThrow(
-            () ->
-                error(
-                    line,
-                    "The severity of a baseline entry must be info, warning or error." + RESTORE));
+        .orElseThrow(() ->
+            error(
+                line,
+                "The severity of a baseline entry must be info, warning or error." + RESTORE));
   }
 
   private BaselineException error(int line, String message) {

@@ -72,12 +72,11 @@ public record FindingKey(
    */
   boolean isWithinReviewOf(FindingKey earlier) {
     return review()
-        .map(
-            own ->
-                earlier
-                    .review()
-                    .map(old -> old.covers(own))
-                    .orElseGet(() -> checksum.equals(earlier.checksum)))
+        .map(own ->
+            earlier
+                .review()
+                .map(old -> old.covers(own))
+                .orElseGet(() -> checksum.equals(earlier.checksum)))
         .orElse(true);
   }
 

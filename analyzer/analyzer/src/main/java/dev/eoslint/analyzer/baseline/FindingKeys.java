@@ -57,31 +57,30 @@ public final class FindingKeys {
       SourceTree sources,
       Function<Finding, Extent> extents,
       Function<Finding, List<String>> checks) {
-    return DeepStack.call(
-        () -> {
-          Map<Finding, FindingKey> keys = new LinkedHashMap<>();
-          for (Finding finding : findings) {
-            Site site = finding.site();
-            Anchor anchor =
-                sources
-                    .file(site.file())
-                    .map(file -> sources.derived(file, ANCHORS).apply(site))
-                    .orElse(new Anchor("", ""));
-            Optional<Review> review =
-                Optional.of(checks.apply(finding))
-                    .filter(names -> !names.isEmpty())
-                    .map(names -> new Review(names, anchor.value().get()));
-            keys.put(
-                finding,
-                new FindingKey(
-                    site.file(),
-                    finding.rule(),
-                    anchor.symbol(),
-                    checksumOf(anchor.code()),
-                    Optional.of(extents.apply(finding).withReview(review))));
-          }
-          return Collections.unmodifiableMap(keys);
-        });
+    return DeepStack.call(() -> {
+      Map<Finding, FindingKey> keys = new LinkedHashMap<>();
+      for (Finding finding : findings) {
+        Site site = finding.site();
+        Anchor anchor =
+            sources
+                .file(site.file())
+                .map(file -> sources.derived(file, ANCHORS).apply(site))
+                .orElse(new Anchor("", ""));
+        Optional<Review> review =
+            Optional.of(checks.apply(finding))
+                .filter(names -> !names.isEmpty())
+                .map(names -> new Review(names, anchor.value().get()));
+        keys.put(
+            finding,
+            new FindingKey(
+                site.file(),
+                finding.rule(),
+                anchor.symbol(),
+                checksumOf(anchor.code()),
+                Optional.of(extents.apply(finding).withReview(review))));
+      }
+      return Collections.unmodifiableMap(keys);
+    });
   }
 
   private static Function<Site, Anchor> anchorsIn(SourceFile file, SourceText text) {
@@ -141,13 +140,12 @@ public final class FindingKeys {
     return types.stream()
         .filter(type -> type.site().contains(site))
         .findFirst()
-        .map(
-            type ->
-                type.name()
-                    + symbolIn(type.memberTypes(), site)
-                        .or(() -> memberOf(type, site))
-                        .map("."::concat)
-                        .orElse(""));
+        .map(type ->
+            type.name()
+                + symbolIn(type.memberTypes(), site)
+                    .or(() -> memberOf(type, site))
+                    .map("."::concat)
+                    .orElse(""));
   }
 
   private static Optional<String> memberOf(TypeDeclaration type, Site site) {

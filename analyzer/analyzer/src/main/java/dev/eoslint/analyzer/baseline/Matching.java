@@ -87,25 +87,20 @@ public final class Matching<T> {
   private void pairInOrder(
       BiPredicate<FindingKey, FindingKey> fit, Function<FindingKey, List<String>> traits) {
     Map<List<String>, Deque<T>> candidates = new HashMap<>();
-    unmatched.forEach(
-        (earlier, key) ->
-            candidates
-                .computeIfAbsent(traits.apply(key), first -> new ArrayDeque<>())
-                .add(earlier));
-    current.forEach(
-        (finding, key) -> {
-          Deque<T> alike = candidates.get(traits.apply(key));
-          if (alike != null && !pairs.containsKey(finding)) {
-            alike.stream()
-                .filter(earlier -> fit.test(Objects.requireNonNull(unmatched.get(earlier)), key))
-                .findFirst()
-                .ifPresent(
-                    earlier -> {
-                      alike.remove(earlier);
-                      pairs.put(finding, earlier);
-                      unmatched.remove(earlier);
-                    });
-          }
-        });
+    unmatched.forEach((earlier, key) ->
+        candidates.computeIfAbsent(traits.apply(key), first -> new ArrayDeque<>()).add(earlier));
+    current.forEach((finding, key) -> {
+      Deque<T> alike = candidates.get(traits.apply(key));
+      if (alike != null && !pairs.containsKey(finding)) {
+        alike.stream()
+            .filter(earlier -> fit.test(Objects.requireNonNull(unmatched.get(earlier)), key))
+            .findFirst()
+            .ifPresent(earlier -> {
+              alike.remove(earlier);
+              pairs.put(finding, earlier);
+              unmatched.remove(earlier);
+            });
+      }
+    });
   }
 }

@@ -38,16 +38,13 @@ final class MendedCalls {
     return sources
         .file(earlier.file())
         .filter(file -> file.kind() == FileKind.JAVA)
-        .filter(
-            file ->
-                new MendedCalls(Tokens.of(sources.text(file).forChecksums()))
-                    .of(earlier.checksum())
-                    .filter(
-                        call ->
-                            reported.stream()
-                                .noneMatch(site -> site.contains(call) || call.contains(site)))
-                    .anyMatch(
-                        call -> FindingKeys.symbolAt(call, file, sources).equals(earlier.symbol())))
+        .filter(file ->
+            new MendedCalls(Tokens.of(sources.text(file).forChecksums()))
+                .of(earlier.checksum())
+                .filter(call ->
+                    reported.stream().noneMatch(site -> site.contains(call) || call.contains(site)))
+                .anyMatch(
+                    call -> FindingKeys.symbolAt(call, file, sources).equals(earlier.symbol())))
         .isPresent();
   }
 

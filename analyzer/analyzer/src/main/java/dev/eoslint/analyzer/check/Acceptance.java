@@ -77,10 +77,9 @@ final class Acceptance {
         .filter(match::acceptsForCertain)
         .forEach(finding -> found.put(finding, ReopenedFindings.returned(finding)));
     addedCallers()
-        .forEach(
-            (finding, callers) ->
-                firstSelected(callers)
-                    .ifPresent(caller -> found.put(finding, ReopenedFindings.ofCaller(caller))));
+        .forEach((finding, callers) ->
+            firstSelected(callers)
+                .ifPresent(caller -> found.put(finding, ReopenedFindings.ofCaller(caller))));
     return found;
   }
 

@@ -56,10 +56,9 @@ final class AcceptedCallers {
     boolean outdated = !missing.isEmpty();
 
     // A listener that is still there was not renamed, and so excuses no new one.
-    missing.removeIf(
-        old ->
-            !old.symbol().endsWith(OVERLOADED)
-                && entriesIn(old.file()).map(this::keyAt).anyMatch(old::equals));
+    missing.removeIf(old ->
+        !old.symbol().endsWith(OVERLOADED)
+            && entriesIn(old.file()).map(this::keyAt).anyMatch(old::equals));
     removePairs(missing, unnamed, (old, key) -> old.file().equals(key.file()));
     removePairs(missing, unnamed, (old, key) -> old.symbol().equals(key.symbol()));
     List<Caller> harmful =

@@ -76,11 +76,10 @@ public record AskedPlace(String path, OptionalInt line) {
         result
             .sources()
             .file(inTree)
-            .orElseThrow(
-                () ->
-                    new CheckException(
-                        "'%s' is not analyzed: it is excluded, or of a kind that eoslint does not read."
-                            .formatted(inTree)));
+            .orElseThrow(() ->
+                new CheckException(
+                    "'%s' is not analyzed: it is excluded, or of a kind that eoslint does not read."
+                        .formatted(inTree)));
     long lines = result.sources().text(file).content().lines().count();
     if (line.isPresent() && (line.getAsInt() < 1 || line.getAsInt() > lines)) {
       throw new CheckException("'%s' has no line %s.".formatted(inTree, line.getAsInt()));

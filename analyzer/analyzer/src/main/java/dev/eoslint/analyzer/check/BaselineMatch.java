@@ -136,9 +136,8 @@ final class BaselineMatch {
         int line = matching.counterpartOf(finding).orElseThrow();
         // A finding in a library may be more severe for an application outside this run.
         Drift.between(entry(line), key(finding), callersOf(finding).outdated())
-            .filter(
-                drift ->
-                    scope.covers(entry(line)) || (shown.test(finding) && drift != Drift.MILDER))
+            .filter(drift ->
+                scope.covers(entry(line)) || (shown.test(finding) && drift != Drift.MILDER))
             .filter(wanted)
             .ifPresent(drift -> notes.add(note(file, line, drift.describe(entry(line)))));
       }
@@ -166,14 +165,13 @@ final class BaselineMatch {
             Collectors.groupingBy(
                 merged::get,
                 Collectors.mapping(each -> each.site().toString(), Collectors.joining(", "))))
-        .forEach(
-            (line, places) ->
-                notes.add(
-                    note(
-                        file,
-                        line,
-                        "This entry of an earlier release also accepts the same mistake at %s."
-                            .formatted(places))));
+        .forEach((line, places) ->
+            notes.add(
+                note(
+                    file,
+                    line,
+                    "This entry of an earlier release also accepts the same mistake at %s."
+                        .formatted(places))));
     return notes;
   }
 
@@ -197,15 +195,14 @@ final class BaselineMatch {
             .collect(Collectors.toSet());
     return staleLines(open).stream()
         .filter(this::isOfUnchecked)
-        .map(
-            line ->
-                reopened.contains(entry(line).place())
-                    ? note(
-                        file,
-                        line,
-                        "This entry no longer accepts %s in '%s': its check, value or call has changed."
-                            .formatted(entry(line).rule(), entry(line).file()))
-                    : staleNote(file, line))
+        .map(line ->
+            reopened.contains(entry(line).place())
+                ? note(
+                    file,
+                    line,
+                    "This entry no longer accepts %s in '%s': its check, value or call has changed."
+                        .formatted(entry(line).rule(), entry(line).file()))
+                : staleNote(file, line))
         .toList();
   }
 
@@ -256,19 +253,18 @@ final class BaselineMatch {
       matching
           .counterpartOf(finding)
           .filter(line -> scope.vouchesFor(finding) || scope.covers(entry(line)))
-          .ifPresent(
-              line -> {
-                if (accepts(finding)) {
-                  // The code that was not read may make the finding more severe than it looks now.
-                  remaining.put(
-                      line,
-                      scope.isComplete()
-                          ? updated(entry(line), finding)
-                          : key(finding).withExtent(entry(line).extent()));
-                } else if (toAdd.test(finding)) {
-                  remaining.remove(line);
-                }
-              });
+          .ifPresent(line -> {
+            if (accepts(finding)) {
+              // The code that was not read may make the finding more severe than it looks now.
+              remaining.put(
+                  line,
+                  scope.isComplete()
+                      ? updated(entry(line), finding)
+                      : key(finding).withExtent(entry(line).extent()));
+            } else if (toAdd.test(finding)) {
+              remaining.remove(line);
+            }
+          });
     }
     return List.copyOf(remaining.values());
   }
@@ -308,12 +304,11 @@ final class BaselineMatch {
    */
   private Map<Integer, String> successors(Predicate<Finding> open) {
     Map<List<String>, String> rules = new HashMap<>();
-    findings.forEach(
-        (finding, key) -> {
-          if (open.test(finding) && !accepts(finding)) {
-            rules.putIfAbsent(codeOf(key), key.rule());
-          }
-        });
+    findings.forEach((finding, key) -> {
+      if (open.test(finding) && !accepts(finding)) {
+        rules.putIfAbsent(codeOf(key), key.rule());
+      }
+    });
     Map<Integer, String> successors = new TreeMap<>();
     for (int line : idleLines) {
       String rule = rules.get(codeOf(entry(line)));

@@ -106,17 +106,16 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
   private Stream<RuntimeFacts.Configuration> invokedConfiguration(Set<String> added) {
     return request.settings().runtime().configuration().stream()
         .filter(each -> each.location().isPresent() && !added.contains(each.file()))
-        .map(
-            each ->
-                files.contains(each.file())
-                    ? new RuntimeFacts.Configuration(
-                        each.folder(),
-                        each.file(),
-                        each.key(),
-                        each.site(),
-                        Optional.of(FileNames.toString(FileNames.resolve(copy, each.file()))),
-                        each.environment())
-                    : each);
+        .map(each ->
+            files.contains(each.file())
+                ? new RuntimeFacts.Configuration(
+                    each.folder(),
+                    each.file(),
+                    each.key(),
+                    each.site(),
+                    Optional.of(FileNames.toString(FileNames.resolve(copy, each.file()))),
+                    each.environment())
+                : each);
   }
 
   /**
@@ -164,10 +163,9 @@ record EarlierRequest(LintRequest request, LintResult current, Path copy, List<S
         files.stream()
             .filter(
                 file -> namesWithFindings.contains(Folders.name(renames.getOrDefault(file, file))))
-            .filter(
-                file ->
-                    withFindings.contains(file)
-                        || !Disk.exists(FileNames.resolve(request.root(), file)))
+            .filter(file ->
+                withFindings.contains(file)
+                    || !Disk.exists(FileNames.resolve(request.root(), file)))
             .map(file -> FileNames.resolve(copy, file))
             .filter(file -> inputs.stream().noneMatch(file::startsWith));
     return Stream.concat(inputs.stream(), others).toList();

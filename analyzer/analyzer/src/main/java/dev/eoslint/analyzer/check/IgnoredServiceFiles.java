@@ -62,10 +62,9 @@ public record IgnoredServiceFiles(
         .distinct()
         .map(folder -> FileNames.resolve(root, folder))
         .filter(folder -> !request.home().normalize().startsWith(folder))
-        .filter(
-            folder ->
-                request.inputs().stream()
-                    .anyMatch(input -> input.startsWith(folder) || folder.startsWith(input)))
+        .filter(folder ->
+            request.inputs().stream()
+                .anyMatch(input -> input.startsWith(folder) || folder.startsWith(input)))
         .toList();
   }
 

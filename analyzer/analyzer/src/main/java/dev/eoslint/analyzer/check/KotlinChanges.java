@@ -119,11 +119,10 @@ final class KotlinChanges {
         .filter(KotlinChanges::isFunction)
         .findFirst()
         .map(function -> codeOf(now.get(), function))
-        .map(
-            code ->
-                before.declarations().stream()
-                    .filter(KotlinChanges::isFunction)
-                    .noneMatch(old -> codeOf(before, old).equals(code)))
+        .map(code ->
+            before.declarations().stream()
+                .filter(KotlinChanges::isFunction)
+                .noneMatch(old -> codeOf(before, old).equals(code)))
         .orElseGet(() -> !outsideFunctions(before).equals(outsideFunctions(now.get())));
   }
 

@@ -24,14 +24,12 @@ final class LoweredPlaces {
       Map<Finding, FindingKey> findings,
       Matching<Integer> matching) {
     Map<Site, Integer> lowered = new HashMap<>();
-    findings.forEach(
-        (finding, key) ->
-            matching
-                .counterpartOf(finding)
-                .filter(any -> MainCheck.of(finding.rule()).equals(Optional.of(MainCheck.EFFECTS)))
-                .filter(
-                    line -> Optional.ofNullable(entries.get(line)).orElseThrow().isWorseThan(key))
-                .ifPresent(line -> lowered.put(finding.site(), line)));
+    findings.forEach((finding, key) ->
+        matching
+            .counterpartOf(finding)
+            .filter(any -> MainCheck.of(finding.rule()).equals(Optional.of(MainCheck.EFFECTS)))
+            .filter(line -> Optional.ofNullable(entries.get(line)).orElseThrow().isWorseThan(key))
+            .ifPresent(line -> lowered.put(finding.site(), line)));
     Map<Finding, Integer> lines = new LinkedHashMap<>();
     for (Map.Entry<Finding, FindingKey> each : findings.entrySet()) {
       Finding finding = each.getKey();

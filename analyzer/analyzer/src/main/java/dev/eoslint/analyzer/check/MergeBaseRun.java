@@ -90,21 +90,18 @@ record MergeBaseRun(
    * Without findings to compare, the merge base is linted only if a report asks for its verdicts.
    */
   Outcome postpone(MergeBase base) {
-    return Outcome.NONE.withVerdicts(
-        () -> {
-          try {
-            return compare(
-                    base,
-                    new CurrentFindings(Map.of(), List.of(), current.sources()),
-                    Progress.NONE)
-                .verdicts()
-                .get();
-          } catch (GitException | IOException unreadable) {
-            throw new UncheckedIOException(
-                "the merge base cannot be read: " + unreadable.getMessage(),
-                new IOException(unreadable));
-          }
-        });
+    return Outcome.NONE.withVerdicts(() -> {
+      try {
+        return compare(
+                base, new CurrentFindings(Map.of(), List.of(), current.sources()), Progress.NONE)
+            .verdicts()
+            .get();
+      } catch (GitException | IOException unreadable) {
+        throw new UncheckedIOException(
+            "the merge base cannot be read: " + unreadable.getMessage(),
+            new IOException(unreadable));
+      }
+    });
   }
 
   /**
@@ -179,13 +176,11 @@ record MergeBaseRun(
     Set<Finding> preexisting = new HashSet<>();
     Set<Finding> worsened = new HashSet<>();
     keys.open()
-        .forEach(
-            (finding, key) ->
-                matching
-                    .counterpartOf(finding)
-                    .map(earlierKeys::get)
-                    .ifPresent(
-                        old -> (key.isWorseThan(old) ? worsened : preexisting).add(finding)));
+        .forEach((finding, key) ->
+            matching
+                .counterpartOf(finding)
+                .map(earlierKeys::get)
+                .ifPresent(old -> (key.isWorseThan(old) ? worsened : preexisting).add(finding)));
     preexisting.removeIf(kotlin::touch);
     AddedCallers added = new AddedCallers(earlier, current);
     Map<Finding, List<EffectCallers.Caller>> addedCallers = new HashMap<>();
@@ -209,13 +204,12 @@ record MergeBaseRun(
   private static Set<Finding> introduced(Map<Finding, FindingKey> earlier, CurrentFindings keys) {
     Matching<Finding> matching = new Matching<>(earlier, keys, SiblingRules::generalOf);
     return keys.open().entrySet().stream()
-        .filter(
-            each ->
-                matching
-                    .counterpartOf(each.getKey())
-                    .map(earlier::get)
-                    .map(each.getValue()::isWorseThan)
-                    .orElse(true))
+        .filter(each ->
+            matching
+                .counterpartOf(each.getKey())
+                .map(earlier::get)
+                .map(each.getValue()::isWorseThan)
+                .orElse(true))
         .map(Map.Entry::getKey)
         .collect(Collectors.toUnmodifiableSet());
   }

@@ -74,10 +74,9 @@ final class RunScope {
   static boolean isComplete(LintResult result) {
     return !result.incomplete()
         && result.coverage().gaps().stream()
-            .noneMatch(
-                gap ->
-                    gap.kind() == CoverageGap.Kind.UNSUPPORTED_LANGUAGE
-                        && KotlinText.isKotlin(gap.site().file()));
+            .noneMatch(gap ->
+                gap.kind() == CoverageGap.Kind.UNSUPPORTED_LANGUAGE
+                    && KotlinText.isKotlin(gap.site().file()));
   }
 
   /** A finding below the minimum severity may be one that a search would have refuted. */

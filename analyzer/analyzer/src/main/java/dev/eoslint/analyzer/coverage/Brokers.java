@@ -30,15 +30,13 @@ public final class Brokers {
         endpoints.stream()
             .filter(endpoint -> endpoint.broker() == Broker.CONNECTOR)
             .collect(Collectors.groupingBy(endpoint -> builds.moduleOf(endpoint.site().file())));
-    configuration.forEach(
-        (file, content) ->
-            content
-                .entries()
-                .filter(entry -> entry.key().matches(".*(\\.connector|[bB]inder|\\.type)"))
-                .forEach(
-                    settings.computeIfAbsent(
-                            builds.moduleOf(file.path()), first -> new ArrayList<>())
-                        ::add));
+    configuration.forEach((file, content) ->
+        content
+            .entries()
+            .filter(entry -> entry.key().matches(".*(\\.connector|[bB]inder|\\.type)"))
+            .forEach(
+                settings.computeIfAbsent(builds.moduleOf(file.path()), first -> new ArrayList<>())
+                    ::add));
   }
 
   /** Returns {@code endpoints} without those of other brokers and of channels in memory. */
@@ -72,11 +70,10 @@ public final class Brokers {
             : own.stream();
     return namesKafka(
         binders
-            .map(
-                binder ->
-                    values(endpoint, ".binders." + binder + ".type").stream()
-                        .findFirst()
-                        .orElse(binder))
+            .map(binder ->
+                values(endpoint, ".binders." + binder + ".type").stream()
+                    .findFirst()
+                    .orElse(binder))
             .toList());
   }
 
@@ -89,10 +86,9 @@ public final class Brokers {
   private boolean isInMemory(Endpoint endpoint) {
     return endpoint.channel().isPresent()
         && channels.getOrDefault(builds.moduleOf(endpoint.site().file()), List.of()).stream()
-            .anyMatch(
-                other ->
-                    other.channel().equals(endpoint.channel())
-                        && other.role().consumes() != endpoint.role().consumes());
+            .anyMatch(other ->
+                other.channel().equals(endpoint.channel())
+                    && other.role().consumes() != endpoint.role().consumes());
   }
 
   private List<String> values(Endpoint endpoint, String endOfKey) {

@@ -67,15 +67,14 @@ final class BuildFolders {
     return buildFiles.values().stream()
         .flatMap(List::stream)
         .filter(SourceFile::matters)
-        .flatMap(
-            file ->
-                DEPENDENCY
-                    .matcher(activeText(file))
-                    .results()
-                    .map(MatchResult::group)
-                    .filter(text -> text.contains("kafka") && !text.contains("test"))
-                    .limit(1)
-                    .map(text -> lineOf(text, file)))
+        .flatMap(file ->
+            DEPENDENCY
+                .matcher(activeText(file))
+                .results()
+                .map(MatchResult::group)
+                .filter(text -> text.contains("kafka") && !text.contains("test"))
+                .limit(1)
+                .map(text -> lineOf(text, file)))
         .sorted();
   }
 

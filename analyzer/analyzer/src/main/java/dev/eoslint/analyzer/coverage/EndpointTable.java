@@ -79,9 +79,8 @@ final class EndpointTable {
     Role role = Role.valueOf(columns[0]);
     Broker broker = Broker.valueOf(columns[1]);
     return Stream.of(columns[3].split(" ", -1))
-        .flatMap(
-            type ->
-                Stream.of(columns[4].split(" ", -1))
-                    .map(member -> new Row(role, broker, columns[2] + "." + type, member)));
+        .flatMap(type ->
+            Stream.of(columns[4].split(" ", -1))
+                .map(member -> new Row(role, broker, columns[2] + "." + type, member)));
   }
 }

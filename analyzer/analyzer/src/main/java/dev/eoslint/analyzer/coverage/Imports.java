@@ -54,10 +54,9 @@ record Imports(String ownPackage, List<Import> all, String code) {
     String organization =
         Stream.of(ownPackage.split("\\.", -1)).limit(2).collect(Collectors.joining(".", "", "."));
     return all.stream()
-        .filter(
-            each ->
-                each.name().startsWith("org.apache.kafka.")
-                    || (each.hasSegment("kafka") && !each.name().startsWith(organization)))
+        .filter(each ->
+            each.name().startsWith("org.apache.kafka.")
+                || (each.hasSegment("kafka") && !each.name().startsWith(organization)))
         .map(Import::site)
         .findFirst();
   }

@@ -86,10 +86,9 @@ public final class Inventory {
   public static Stream<SourceFile> filesWithListeners(SourceTree sources) {
     return sources.mattering(FileKind.JAVA).stream()
         .filter(file -> !file.test() && !file.isInLibrary())
-        .filter(
-            file ->
-                EndpointTable.listenerAnnotations()
-                    .anyMatch(sources.text(file).withoutComments().content()::contains));
+        .filter(file ->
+            EndpointTable.listenerAnnotations()
+                .anyMatch(sources.text(file).withoutComments().content()::contains));
   }
 
   private Stream<Endpoint> find() {
@@ -123,17 +122,16 @@ public final class Inventory {
   private void addAnnotations(List<Annotation> annotations, Site extent, TypeSymbol in) {
     for (Annotation annotation : annotations) {
       rowOf(annotation, in)
-          .map(
-              row ->
-                  new Endpoint(
-                      row.role(),
-                      row.broker(),
-                      annotation.site(),
-                      "@" + annotation.simpleName(),
-                      memberAround(annotation.site()),
-                      extent,
-                      valueOf(annotation, in),
-                      Use.ORDINARY))
+          .map(row ->
+              new Endpoint(
+                  row.role(),
+                  row.broker(),
+                  annotation.site(),
+                  "@" + annotation.simpleName(),
+                  memberAround(annotation.site()),
+                  extent,
+                  valueOf(annotation, in),
+                  Use.ORDINARY))
           .ifPresent(found::add);
     }
   }

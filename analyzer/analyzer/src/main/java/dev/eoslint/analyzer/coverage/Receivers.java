@@ -120,13 +120,12 @@ record Receivers(FileSyntax syntax) {
     }
     return call.receiver()
         .flatMap(code -> typeOf(code, steps))
-        .flatMap(
-            receiver ->
-                receiver.symbol().stream()
-                    .flatMap(type -> call.calleesOn(type).stream())
-                    .map(MethodSymbol::returnType)
-                    .findFirst()
-                    .or(() -> ofLibraryCall(receiver, method)));
+        .flatMap(receiver ->
+            receiver.symbol().stream()
+                .flatMap(type -> call.calleesOn(type).stream())
+                .map(MethodSymbol::returnType)
+                .findFirst()
+                .or(() -> ofLibraryCall(receiver, method)));
   }
 
   private static Optional<JavaType> ofLibraryCall(JavaType receiver, String method) {

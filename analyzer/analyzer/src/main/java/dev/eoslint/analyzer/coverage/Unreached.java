@@ -57,9 +57,8 @@ public final class Unreached {
 
   private boolean isInDeadClass(Endpoint endpoint) {
     return gapsByFile.getOrDefault(endpoint.site().file(), List.of()).stream()
-        .anyMatch(
-            gap ->
-                gap.kind() == CoverageGap.Kind.DEAD_CODE && gap.site().contains(endpoint.site()));
+        .anyMatch(gap ->
+            gap.kind() == CoverageGap.Kind.DEAD_CODE && gap.site().contains(endpoint.site()));
   }
 
   private Stream<Flow> near(Endpoint endpoint) {
@@ -104,14 +103,12 @@ public final class Unreached {
   /** A dialect can put its gap beside the endpoint, as where a container gets its listener. */
   private boolean isGap(Endpoint endpoint) {
     return gapsByFile.getOrDefault(endpoint.site().file(), List.of()).stream()
-        .anyMatch(
-            gap ->
-                gap.site().equals(endpoint.site())
-                    || ((endpoint.role() == Role.CONTAINER
-                            || endpoint.role() == Role.INJECTED_STREAM)
-                        && (gap.kind() == Kind.UNRESOLVED_FACTORY
-                            || gap.kind() == Kind.UNSUPPORTED_FRAMEWORK)
-                        && endpoint.extent().contains(gap.site())));
+        .anyMatch(gap ->
+            gap.site().equals(endpoint.site())
+                || ((endpoint.role() == Role.CONTAINER || endpoint.role() == Role.INJECTED_STREAM)
+                    && (gap.kind() == Kind.UNRESOLVED_FACTORY
+                        || gap.kind() == Kind.UNSUPPORTED_FRAMEWORK)
+                    && endpoint.extent().contains(gap.site())));
   }
 
   private static CoverageGap gap(Endpoint endpoint) {

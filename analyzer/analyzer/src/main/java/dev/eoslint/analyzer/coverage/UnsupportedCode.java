@@ -72,14 +72,13 @@ public final class UnsupportedCode {
         .kafkaDependencies()
         .filter(site -> reported.test(site.file()))
         .findFirst()
-        .map(
-            site ->
-                new CoverageGap(
-                    site,
-                    Kind.UNREACHED_CODE,
-                    "The build depends on Kafka, but no code was found that consumes or sends records.",
-                    "If a library does that for this project, have it read with --classpath or the Maven or Gradle plugin.",
-                    new ClassPathAdvice(true, "")));
+        .map(site ->
+            new CoverageGap(
+                site,
+                Kind.UNREACHED_CODE,
+                "The build depends on Kafka, but no code was found that consumes or sends records.",
+                "If a library does that for this project, have it read with --classpath or the Maven or Gradle plugin.",
+                new ClassPathAdvice(true, "")));
   }
 
   private void inspect(SourceFile file) {
@@ -88,13 +87,12 @@ public final class UnsupportedCode {
         .filter(
             mark -> mark.artifacts().isEmpty() || builds.declares(file.path(), mark.artifacts()))
         .sorted(Comparator.comparing(Marks.Mark::site))
-        .forEach(
-            mark -> {
-              Use use = new Use(builds.moduleOf(file.path()), mark.kind(), mark.name());
-              if (seen.add(use)) {
-                evidence.computeIfAbsent(use, first -> new ArrayList<>()).add(mark.site());
-              }
-            });
+        .forEach(mark -> {
+          Use use = new Use(builds.moduleOf(file.path()), mark.kind(), mark.name());
+          if (seen.add(use)) {
+            evidence.computeIfAbsent(use, first -> new ArrayList<>()).add(mark.site());
+          }
+        });
   }
 
   /**
@@ -116,10 +114,8 @@ public final class UnsupportedCode {
       byModule
           .keySet()
           .retainAll(builds.kafkaDependencies().map(site -> builds.moduleOf(site.file())).toList());
-      byModule.forEach(
-          (module, files) ->
-              evidence.putIfAbsent(
-                  new Use(module, Kind.UNSUPPORTED_LANGUAGE, Marks.KOTLIN), files));
+      byModule.forEach((module, files) ->
+          evidence.putIfAbsent(new Use(module, Kind.UNSUPPORTED_LANGUAGE, Marks.KOTLIN), files));
     }
   }
 

@@ -115,14 +115,12 @@ final class Audience {
 
   private boolean wants(Readers.Reader reader, Change change, Predicate<FixIntent> isSibling) {
     return numbersOf(reader.client()).stream()
-        .flatMap(
-            number ->
-                Stream.of(Optional.<Site>empty(), reader.entry())
-                    .map(entry -> new Wish(number, goal(change), entry)))
-        .anyMatch(
-            wish ->
-                wishes.getOrDefault(wish, List.of()).stream()
-                    .anyMatch(intent -> intent.risk().isEmpty() || isSibling.test(intent)));
+        .flatMap(number ->
+            Stream.of(Optional.<Site>empty(), reader.entry())
+                .map(entry -> new Wish(number, goal(change), entry)))
+        .anyMatch(wish ->
+            wishes.getOrDefault(wish, List.of()).stream()
+                .anyMatch(intent -> intent.risk().isEmpty() || isSibling.test(intent)));
   }
 
   private static List<String> goal(Change change) {

@@ -62,13 +62,10 @@ record Bystanders(Readers readers, Function<Reader, Optional<List<Setting>>> min
   private static Optional<String> first(Stream<Reader> reached) {
     return reached
         .min(Comparator.comparing(Reader::site))
-        .map(
-            reader ->
-                "The change also reaches the %s at %s:%s."
-                    .formatted(
-                        noun(reader.config().role()),
-                        reader.site().file(),
-                        reader.site().startLine()));
+        .map(reader ->
+            "The change also reaches the %s at %s:%s."
+                .formatted(
+                    noun(reader.config().role()), reader.site().file(), reader.site().startLine()));
   }
 
   private static String noun(ClientRole role) {

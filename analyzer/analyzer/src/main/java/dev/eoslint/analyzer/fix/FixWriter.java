@@ -65,11 +65,8 @@ record FixWriter(ParsedFiles files, Audience audience) {
     for (TextEdit edit : edits.stream().distinct().toList()) {
       Optional<TextEdit> suffix =
           joined.stream()
-              .filter(
-                  earlier ->
-                      earlier.site().equals(edit.site())
-                          && !startsLine(earlier)
-                          && startsLine(edit))
+              .filter(earlier ->
+                  earlier.site().equals(edit.site()) && !startsLine(earlier) && startsLine(edit))
               .findFirst();
       suffix.ifPresent(joined::remove);
       joined.add(

@@ -55,13 +55,11 @@ public final class Fixes {
       Map<String, List<Problem>> problems,
       List<Finding> open) {
     Map<Place, List<Problem>> byPlace = new HashMap<>();
-    problems.forEach(
-        (rule, ofRule) ->
-            ofRule.forEach(
-                problem ->
-                    byPlace
-                        .computeIfAbsent(new Place(rule, problem.site()), any -> new ArrayList<>())
-                        .add(problem)));
+    problems.forEach((rule, ofRule) ->
+        ofRule.forEach(problem ->
+            byPlace
+                .computeIfAbsent(new Place(rule, problem.site()), any -> new ArrayList<>())
+                .add(problem)));
     Map<Place, List<FixIntent>> intents = new LinkedHashMap<>();
     for (Finding finding : open) {
       Place place = new Place(finding.rule(), finding.site());
@@ -75,12 +73,11 @@ public final class Fixes {
       return NONE;
     }
     Deferred<FixWriter> writer =
-        new Deferred<>(
-            () ->
-                new FixWriter(
-                    new ParsedFiles(sources),
-                    new Audience(
-                        application, intents.values().stream().flatMap(List::stream).toList())));
+        new Deferred<>(() ->
+            new FixWriter(
+                new ParsedFiles(sources),
+                new Audience(
+                    application, intents.values().stream().flatMap(List::stream).toList())));
     return new Fixes(intents, wanted -> writer.get().write(wanted));
   }
 

@@ -46,12 +46,11 @@ record GroupMetadataEdits(JavaCode code, JavaImports imports) {
             : variable.type();
     return type.arrayDepth() == 0
         && Stream.of("Consumer", "KafkaConsumer")
-            .anyMatch(
-                name ->
-                    type.name().equals(PACKAGE + name)
-                        || (type.name().equals(name)
-                            && imports.has(PACKAGE + name)
-                            && !imports.clashesWith(PACKAGE + name)));
+            .anyMatch(name ->
+                type.name().equals(PACKAGE + name)
+                    || (type.name().equals(name)
+                        && imports.has(PACKAGE + name)
+                        && !imports.clashesWith(PACKAGE + name)));
   }
 
   /**
@@ -69,15 +68,13 @@ record GroupMetadataEdits(JavaCode code, JavaImports imports) {
   private Optional<TextEdit> unusedDeclaration(Expression argument) {
     return code.typed(argument)
         .local()
-        .filter(
-            local ->
-                local.uses().count() == 1
-                    && local.declaration().initialiser().filter(this::isGroup).isPresent())
-        .flatMap(
-            local ->
-                code.statements(Statement.LocalVariables.class)
-                    .filter(locals -> locals.variables().equals(List.of(local.declaration())))
-                    .findFirst())
+        .filter(local ->
+            local.uses().count() == 1
+                && local.declaration().initialiser().filter(this::isGroup).isPresent())
+        .flatMap(local ->
+            code.statements(Statement.LocalVariables.class)
+                .filter(locals -> locals.variables().equals(List.of(local.declaration())))
+                .findFirst())
         .flatMap(locals -> code.text().removeLines(locals.site()));
   }
 
@@ -100,10 +97,8 @@ record GroupMetadataEdits(JavaCode code, JavaImports imports) {
     }
     List<Expression.Call> callers =
         code.typed(use).method().filter(method -> method.declaration().site().equals(body)).stream()
-            .flatMap(
-                method ->
-                    code.all(Expression.Call.class)
-                        .filter(call -> code.typed(call).mayCall(method)))
+            .flatMap(method ->
+                code.all(Expression.Call.class).filter(call -> code.typed(call).mayCall(method)))
             .toList();
     return calls > 0
         && !callers.isEmpty()

@@ -50,33 +50,27 @@ record HostNameEdits(ParsedFiles files, Bystanders bystanders) {
     Optional<Patch> assigned =
         files
             .java(identity.assignment())
-            .flatMap(
-                code ->
-                    assignedId(code, identity.assignment())
-                        .map(value -> appendTo(value, code, suffix)));
+            .flatMap(code ->
+                assignedId(code, identity.assignment())
+                    .map(value -> appendTo(value, code, suffix)));
     if (assigned.isPresent() || bystanders.feedsOtherKey(identity.site(), KEY)) {
       return assigned;
     }
     return byPlaceholder(change, suffix.with(change.placeholder()))
         .map(Patch::of)
-        .or(
-            () ->
-                files
-                    .java(identity.site())
-                    .flatMap(code -> inConstant(code, identity.site(), suffix)));
+        .or(() ->
+            files.java(identity.site()).flatMap(code -> inConstant(code, identity.site(), suffix)));
   }
 
   private static Optional<Expression> assignedId(JavaCode code, Site site) {
     return JavaEntry.at(code, site)
         .filter(JavaEntry::hasConstantKey)
-        .or(
-            () ->
-                code.at(site, Expression.Call.class).stream()
-                    .flatMap(call -> JavaEntry.in(call).stream())
-                    .filter(
-                        entry ->
-                            code.text().at(entry.key().site()).matches("(?is).*transactional.id.*"))
-                    .findFirst())
+        .or(() ->
+            code.at(site, Expression.Call.class).stream()
+                .flatMap(call -> JavaEntry.in(call).stream())
+                .filter(entry ->
+                    code.text().at(entry.key().site()).matches("(?is).*transactional.id.*"))
+                .findFirst())
         .map(JavaEntry::value)
         .or(() -> argumentOfSetter(code, site));
   }
@@ -134,17 +128,13 @@ record HostNameEdits(ParsedFiles files, Bystanders bystanders) {
     }
     return files
         .config(site.file())
-        .flatMap(
-            file ->
-                file.entryAt(site)
-                    .filter(
-                        entry ->
-                            !entry.value().contains("HOSTNAME")
-                                && isOnlyAnId(entry, change.identity()))
-                    .flatMap(
-                        entry ->
-                            append(file, entry, suffix)
-                                .filter(edit -> file.patch(entry, edit).risk().isEmpty())));
+        .flatMap(file ->
+            file.entryAt(site)
+                .filter(entry ->
+                    !entry.value().contains("HOSTNAME") && isOnlyAnId(entry, change.identity()))
+                .flatMap(entry ->
+                    append(file, entry, suffix)
+                        .filter(edit -> file.patch(entry, edit).risk().isEmpty())));
   }
 
   /** A framework reads keys such as {@code spring.application.name} without any placeholder. */

@@ -51,12 +51,11 @@ record JavaEntry(Expression.Call call, Expression key, Expression value) {
   static Optional<JavaEntry> of(Setting setting, JavaCode code, ConfigConstants constants) {
     Site site = SettingSites.entry(setting);
     return at(code, site)
-        .or(
-            () ->
-                code.at(site, Expression.Call.class).stream()
-                    .flatMap(call -> in(call).stream())
-                    .filter(entry -> entry.namesConstantOf(setting.key(), constants))
-                    .findFirst());
+        .or(() ->
+            code.at(site, Expression.Call.class).stream()
+                .flatMap(call -> in(call).stream())
+                .filter(entry -> entry.namesConstantOf(setting.key(), constants))
+                .findFirst());
   }
 
   private boolean namesConstantOf(String kafkaKey, ConfigConstants constants) {

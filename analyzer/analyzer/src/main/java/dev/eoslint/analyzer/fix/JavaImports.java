@@ -59,13 +59,10 @@ final class JavaImports {
         .filter(line -> line.name().compareTo(name) < 0)
         .reduce((earlier, later) -> later)
         .map(before -> text.insertLinesAfter(before.end(), List.of(statement)))
-        .or(
-            () ->
-                group.stream()
-                    .findFirst()
-                    .map(
-                        next ->
-                            text.insert(next.start(), statement + text.lineBreakAt(next.end()))));
+        .or(() ->
+            group.stream()
+                .findFirst()
+                .map(next -> text.insert(next.start(), statement + text.lineBreakAt(next.end()))));
   }
 
   /** Returns {@code patch} with the removal of the imports whose last use it removes. */

@@ -34,12 +34,11 @@ record JavaInsertion(
   Optional<Patch> beside(Setting setting) {
     return JavaEntry.of(setting, code, files.constants())
         .filter(JavaEntry::hasConstantKey)
-        .flatMap(
-            entry -> {
-              Key key = key(entry);
-              return after(entry, key.text() + ", \"" + change.value() + '"')
-                  .map(patch -> patch.with(key.imports()));
-            });
+        .flatMap(entry -> {
+          Key key = key(entry);
+          return after(entry, key.text() + ", \"" + change.value() + '"')
+              .map(patch -> patch.with(key.imports()));
+        });
   }
 
   private Optional<Patch> after(JavaEntry entry, String arguments) {
@@ -75,10 +74,9 @@ record JavaInsertion(
     return code.all(Expression.Call.class)
         .filter(next -> next.scope().filter(scope -> scope.site().equals(call.site())).isPresent())
         .findFirst()
-        .map(
-            next ->
-                Patch.of(text.insert(end, gap + "." + call.name() + "(" + arguments + ")"))
-                    .withRisk(bystanders.readingAt(call.site())));
+        .map(next ->
+            Patch.of(text.insert(end, gap + "." + call.name() + "(" + arguments + ")"))
+                .withRisk(bystanders.readingAt(call.site())));
   }
 
   private Patch lastArgument(Expression.Call call, int argumentsPerEntry, String added) {

@@ -24,12 +24,11 @@ record KeyEdits(ParsedFiles files, Bystanders bystanders) {
   private Optional<Patch> inFile(ConfigText file, Setting setting, String key) {
     return file.entryAt(SettingSites.entry(setting))
         .filter(entry -> !isReadByName(entry))
-        .flatMap(
-            entry ->
-                replaceIn(file.text(), entry.keySite(), setting.key(), key)
-                    .or(() -> replaceLastName(file.text(), entry, setting.key(), key))
-                    .map(edit -> file.patch(entry, edit))
-                    .map(patch -> patch.withRisk(bystanders.readingAt(entry.site()))));
+        .flatMap(entry ->
+            replaceIn(file.text(), entry.keySite(), setting.key(), key)
+                .or(() -> replaceLastName(file.text(), entry, setting.key(), key))
+                .map(edit -> file.patch(entry, edit))
+                .map(patch -> patch.withRisk(bystanders.readingAt(entry.site()))));
   }
 
   /** Returns whether a placeholder, a lookup or a bound class would miss the old name. */
@@ -59,11 +58,10 @@ record KeyEdits(ParsedFiles files, Bystanders bystanders) {
         .filter(edit -> code.text().at(written).contains("\""))
         .map(Patch::of)
         .map(patch -> patch.withRisk(bystanders.readingAt(entry.map(JavaEntry::site).orElse(site))))
-        .map(
-            patch ->
-                patch.riskyIf(
-                    entry.filter(found -> isUsedElsewhere(found.key(), code)).isPresent(),
-                    "Other code may use the constant that holds the key."));
+        .map(patch ->
+            patch.riskyIf(
+                entry.filter(found -> isUsedElsewhere(found.key(), code)).isPresent(),
+                "Other code may use the constant that holds the key."));
   }
 
   /** Returns the initializer of a constant of this file, or else the expression itself. */

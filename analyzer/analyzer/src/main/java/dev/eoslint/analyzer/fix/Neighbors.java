@@ -42,14 +42,10 @@ public final class Neighbors {
   private static List<Stated> byKey(SourceFile file, SourceText text) {
     return ConfigReaders.read(file, text).stream()
         .flatMap(content -> content.documents().stream())
-        .flatMap(
-            document ->
-                document.entries().stream()
-                    .map(
-                        entry ->
-                            new Stated(
-                                new Key(document.index(), entry.key()),
-                                asSpringReads(entry, text))))
+        .flatMap(document ->
+            document.entries().stream()
+                .map(entry ->
+                    new Stated(new Key(document.index(), entry.key()), asSpringReads(entry, text))))
         .toList();
   }
 
@@ -67,10 +63,8 @@ public final class Neighbors {
   /** A mapping without members counts as an entry until it gets one. */
   private static boolean hasMembers(Key mapping, Map<Key, String> keys) {
     return keys.keySet().stream()
-        .anyMatch(
-            key ->
-                key.document() == mapping.document()
-                    && key.name().startsWith(mapping.name() + "."));
+        .anyMatch(key ->
+            key.document() == mapping.document() && key.name().startsWith(mapping.name() + "."));
   }
 
   /** New lines at the start or the end of an entry are not meant for it. */

@@ -16,12 +16,11 @@ final class OffsetEdits {
   static Optional<Patch> increment(JavaCode code, Site creation) {
     return code.at(creation, Expression.Creation.class)
         .flatMap(created -> created.arguments().stream().findFirst())
-        .map(
-            offset ->
-                Patch.of(code.append(offset, " + 1"))
-                    .riskyIf(
-                        !isAlwaysOfRecord(offset, code),
-                        "On other paths the value may already be the next offset."));
+        .map(offset ->
+            Patch.of(code.append(offset, " + 1"))
+                .riskyIf(
+                    !isAlwaysOfRecord(offset, code),
+                    "On other paths the value may already be the next offset."));
   }
 
   /**
@@ -38,11 +37,9 @@ final class OffsetEdits {
     return local.index() < 0
         && !values.isEmpty()
         && values.stream()
-            .allMatch(
-                it ->
-                    isOfRecord(it)
-                        || (isNumber(it)
-                            && local.declaration().initialiser().equals(Optional.of(it))));
+            .allMatch(it ->
+                isOfRecord(it)
+                    || (isNumber(it) && local.declaration().initialiser().equals(Optional.of(it))));
   }
 
   private static boolean isOfRecord(Expression expression) {

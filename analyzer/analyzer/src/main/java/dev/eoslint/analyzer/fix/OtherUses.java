@@ -26,13 +26,12 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
         ownKey
             ? uses.placeholders(written.key(), file)
             : names(written)
-                .flatMap(
-                    name ->
-                        Stream.of(
-                            uses.placeholders(name, SettingSites.entry(setting).file()),
-                            uses.placeholders(name, file),
-                            uses.lookups(name),
-                            byGetter ? Stream.<Site>empty() : uses.bindings(name)))
+                .flatMap(name ->
+                    Stream.of(
+                        uses.placeholders(name, SettingSites.entry(setting).file()),
+                        uses.placeholders(name, file),
+                        uses.lookups(name),
+                        byGetter ? Stream.<Site>empty() : uses.bindings(name)))
                 .flatMap(some -> some);
     return lines
         .filter(line -> bystanders.settingsAt(entryAround(line), setting.key()).findAny().isEmpty())
@@ -47,14 +46,12 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
         .filter(own -> !own.value().site().contains(origin))
         .flatMap(this::otherUse)
         .map(OtherUses::risk)
-        .or(
-            () ->
-                code.variables()
-                    .filter(
-                        it -> it.initialiser().map(Expression::site).equals(Optional.of(origin)))
-                    .filter(it -> !files.isUsedOnce(it, code))
-                    .findFirst()
-                    .map(it -> "Other code may use %s too.".formatted(it.name())));
+        .or(() ->
+            code.variables()
+                .filter(it -> it.initialiser().map(Expression::site).equals(Optional.of(origin)))
+                .filter(it -> !files.isUsedOnce(it, code))
+                .findFirst()
+                .map(it -> "Other code may use %s too.".formatted(it.name())));
   }
 
   private static String risk(Site use) {
@@ -101,21 +98,19 @@ record OtherUses(ParsedFiles files, Bystanders bystanders, Setting setting) {
         .filter(use -> !isStored(code, use, variable) && !isForKey(code, use))
         .map(Expression::site)
         .findFirst()
-        .or(
-            () ->
-                variable instanceof LocalSymbol
-                    ? Optional.empty()
-                    : otherCall(BeanProperties.getterOf(variable.declaration().name())));
+        .or(() ->
+            variable instanceof LocalSymbol
+                ? Optional.empty()
+                : otherCall(BeanProperties.getterOf(variable.declaration().name())));
   }
 
   private Optional<Site> otherCall(String getter) {
     return files
         .javaContaining(getter)
-        .flatMap(
-            code ->
-                code.all(Expression.Call.class)
-                    .filter(call -> call.name().equals(getter) && call.arguments().isEmpty())
-                    .filter(call -> !isForKey(code, call)))
+        .flatMap(code ->
+            code.all(Expression.Call.class)
+                .filter(call -> call.name().equals(getter) && call.arguments().isEmpty())
+                .filter(call -> !isForKey(code, call)))
         .map(Expression::site)
         .findFirst();
   }

@@ -84,9 +84,8 @@ final class ParsedFiles {
     }
     // A file that does not parse may use it any number of times.
     return mentioning.stream()
-            .mapToLong(
-                file ->
-                    java(Site.startOf(file.path())).map(it -> it.uses(variable).count()).orElse(2L))
+            .mapToLong(file ->
+                java(Site.startOf(file.path())).map(it -> it.uses(variable).count()).orElse(2L))
             .sum()
         == 1;
   }

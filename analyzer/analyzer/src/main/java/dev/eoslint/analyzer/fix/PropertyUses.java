@@ -63,13 +63,11 @@ final class PropertyUses {
     for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
       String member = Words.joined(name.substring(dot + 1).replaceFirst("\\..*", ""));
       inJava(BINDING, name.substring(0, dot))
-          .filter(
-              site ->
-                  sources.file(site.file()).stream()
-                      .anyMatch(
-                          file ->
-                              Words.joined(sources.text(file).withoutComments().content())
-                                  .contains(member)))
+          .filter(site ->
+              sources.file(site.file()).stream()
+                  .anyMatch(file ->
+                      Words.joined(sources.text(file).withoutComments().content())
+                          .contains(member)))
           .forEach(bound::add);
     }
     return bound.stream();

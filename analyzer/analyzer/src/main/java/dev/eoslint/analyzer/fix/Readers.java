@@ -54,11 +54,10 @@ final class Readers {
             application.plainConsuming().loops().stream()
                 .filter(loop -> !loop.transactional())
                 .map(loop -> Map.entry(loop.consumer(), loop.poll())))
-        .forEach(
-            seen ->
-                entries
-                    .computeIfAbsent(identity(seen.getKey()), any -> new ArrayList<>())
-                    .add(seen.getValue()));
+        .forEach(seen ->
+            entries
+                .computeIfAbsent(identity(seen.getKey()), any -> new ArrayList<>())
+                .add(seen.getValue()));
     for (Consumer consumer : application.consumers()) {
       List<Site> own = entries.getOrDefault(identity(consumer), List.of());
       own.forEach(entry -> add(consumer, Optional.of(entry)));

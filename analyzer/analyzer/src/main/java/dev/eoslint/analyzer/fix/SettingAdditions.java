@@ -27,10 +27,9 @@ record SettingAdditions(ParsedFiles files, Bystanders bystanders) {
       Change.AddSetting change, KeyNaming naming, KeyNaming.Anchor anchor) {
     return files
         .text(naming.file())
-        .flatMap(
-            text ->
-                new AnchoredAddition(text, anchor.site())
-                    .add(anchor.style(), naming.propertyFor(change.key()), change.value()))
+        .flatMap(text ->
+            new AnchoredAddition(text, anchor.site())
+                .add(anchor.style(), naming.propertyFor(change.key()), change.value()))
         .map(edit -> Patch.of(edit).withRisk(bystanders.readingProperty(naming, change.key())));
   }
 
@@ -88,18 +87,16 @@ record SettingAdditions(ParsedFiles files, Bystanders bystanders) {
     if (site.isInCode()) {
       return files
           .java(site)
-          .flatMap(
-              code ->
-                  new JavaInsertion(files, code, code.text(), bystanders, change).beside(setting));
+          .flatMap(code ->
+              new JavaInsertion(files, code, code.text(), bystanders, change).beside(setting));
     }
     return files
         .config(site.file())
-        .flatMap(
-            file ->
-                file.entryAt(site)
-                    .filter(entry -> ("." + entry.key()).endsWith("." + setting.key()))
-                    .filter(entry -> setting.spelling().equals(setting.key()))
-                    .flatMap(entry -> beside(file, entry, setting.key(), change)));
+        .flatMap(file ->
+            file.entryAt(site)
+                .filter(entry -> ("." + entry.key()).endsWith("." + setting.key()))
+                .filter(entry -> setting.spelling().equals(setting.key()))
+                .flatMap(entry -> beside(file, entry, setting.key(), change)));
   }
 
   /** The entries under one prefix, which may be empty, are read as a map of Kafka's keys. */

@@ -35,10 +35,9 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
     Optional<JavaEntry> entry =
         files
             .java(SettingSites.entry(setting))
-            .flatMap(
-                code ->
-                    JavaEntry.of(setting, code, files.constants())
-                        .or(() -> JavaEntry.at(code, origin)));
+            .flatMap(code ->
+                JavaEntry.of(setting, code, files.constants())
+                    .or(() -> JavaEntry.at(code, origin)));
     if (old.matches("\\d+") && !value.matches("\\d+") && entry.filter(this::converts).isPresent()) {
       boolean inCodeAlone = origin.isInCode() && setting.value() instanceof Value.Known;
       return entry
@@ -156,11 +155,10 @@ record ValueEdits(ParsedFiles files, Bystanders bystanders) {
       boolean exclusive =
           inEntry
               || holder
-                  .filter(
-                      it ->
-                          !isNamedAfter(it, old)
-                              && canHold(it, value)
-                              && files.isUsedOnce(it, code.get()))
+                  .filter(it ->
+                      !isNamedAfter(it, old)
+                          && canHold(it, value)
+                          && files.isUsedOnce(it, code.get()))
                   .isPresent();
       return inPlace.filter(any -> exclusive).or(() -> ownLiteral(entry.orElseThrow(), value));
     }

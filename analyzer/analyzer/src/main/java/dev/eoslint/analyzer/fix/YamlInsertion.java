@@ -128,10 +128,9 @@ record YamlInsertion(EditableText text, YamlMapping root, String kafkaKey, Strin
 
   private int indentStep() {
     return root.members().stream()
-        .flatMap(
-            outer ->
-                outer.mapping().filter(inner -> !inner.flow()).stream()
-                    .map(inner -> column(inner.members().get(0)) - column(outer)))
+        .flatMap(outer ->
+            outer.mapping().filter(inner -> !inner.flow()).stream()
+                .map(inner -> column(inner.members().get(0)) - column(outer)))
         .filter(step -> step > 0)
         .findFirst()
         .orElse(USUAL_INDENT);

@@ -96,13 +96,11 @@ final class FixRun {
             Collectors.groupingBy(edit -> edit.site().file(), TreeMap::new, Collectors.toList()))
         .entrySet()
         .stream()
-        .flatMap(
-            edits ->
-                sources
-                    .file(edits.getKey())
-                    .flatMap(
-                        file -> Neighbors.changedBy(edits.getValue(), file, sources.text(file)))
-                    .stream())
+        .flatMap(edits ->
+            sources
+                .file(edits.getKey())
+                .flatMap(file -> Neighbors.changedBy(edits.getValue(), file, sources.text(file)))
+                .stream())
         .findFirst();
   }
 
@@ -171,11 +169,10 @@ final class FixRun {
     pass.stream()
         .flatMap(each -> each.fix().edits().stream())
         .collect(Collectors.groupingBy(edit -> edit.site().file()))
-        .forEach(
-            (path, edits) -> {
-              String current = texts.getOrDefault(path, snapshot(path).text());
-              edited.put(path, TextEdit.apply(new SourceText(path, current), edits));
-            });
+        .forEach((path, edits) -> {
+          String current = texts.getOrDefault(path, snapshot(path).text());
+          edited.put(path, TextEdit.apply(new SourceText(path, current), edits));
+        });
     return edited;
   }
 
@@ -194,14 +191,13 @@ final class FixRun {
 
   /** Writes the texts, and returns the outcome without the files that could not be written. */
   FixOutcome write() throws CheckException {
-    texts.forEach(
-        (path, text) -> {
-          try {
-            snapshot(path).write(text);
-          } catch (IOException unwritten) {
-            failures.put(path, AtomicFiles.reason(unwritten));
-          }
-        });
+    texts.forEach((path, text) -> {
+      try {
+        snapshot(path).write(text);
+      } catch (IOException unwritten) {
+        failures.put(path, AtomicFiles.reason(unwritten));
+      }
+    });
     if (texts.keySet().removeAll(failures.keySet())) {
       fixed.removeIf(each -> each.fix().files().stream().anyMatch(failures::containsKey));
       session.reset();

@@ -176,9 +176,8 @@ public record InboxWriter(
         .sorted(
             Comparator.comparingInt((InboxClass inbox) -> inbox.packageName().length())
                 .thenComparing(InboxClass::folder))
-        .forEach(
-            inbox ->
-                classes.putIfAbsent(List.of(sourceFolderOf(inbox, result), inbox.name()), inbox));
+        .forEach(inbox ->
+            classes.putIfAbsent(List.of(sourceFolderOf(inbox, result), inbox.name()), inbox));
     return List.copyOf(classes.values());
   }
 
@@ -208,10 +207,8 @@ public record InboxWriter(
 
   private static List<InboxClass> selected(Stream<InboxClass> classes, NewFiles project) {
     return classes
-        .filter(
-            inbox ->
-                project.isSelected(inbox.folder())
-                    || project.isSelected(inbox.application().root()))
+        .filter(inbox ->
+            project.isSelected(inbox.folder()) || project.isSelected(inbox.application().root()))
         .toList();
   }
 
@@ -248,10 +245,9 @@ public record InboxWriter(
   /** Returns whether another module of the same application gets a class of this name. */
   private static boolean hasNamesake(InboxClass inbox, List<InboxClass> all) {
     return all.stream()
-        .anyMatch(
-            other ->
-                !other.equals(inbox)
-                    && other.name().equals(inbox.name())
-                    && other.application().equals(inbox.application()));
+        .anyMatch(other ->
+            !other.equals(inbox)
+                && other.name().equals(inbox.name())
+                && other.application().equals(inbox.application()));
   }
 }

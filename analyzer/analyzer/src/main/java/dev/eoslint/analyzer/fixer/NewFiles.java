@@ -118,11 +118,10 @@ final class NewFiles {
   private Path moduleOf(Path file) {
     return upwardsFrom(file)
         .takeWhile(folder -> !folder.equals(request.root()))
-        .filter(
-            folder ->
-                modules.contains(folder)
-                    || BUILD_FILES.stream()
-                        .anyMatch(name -> Files.exists(FileNames.resolve(folder, name))))
+        .filter(folder ->
+            modules.contains(folder)
+                || BUILD_FILES.stream()
+                    .anyMatch(name -> Files.exists(FileNames.resolve(folder, name))))
         .findFirst()
         .orElse(request.root());
   }

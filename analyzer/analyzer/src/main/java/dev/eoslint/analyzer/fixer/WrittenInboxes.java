@@ -34,19 +34,18 @@ record WrittenInboxes(SourceTree sources, NewFiles project) {
   private Optional<InboxClass> read(SourceFile file) {
     String text = sources.text(file).content();
     return first(TABLE, text)
-        .map(
-            table ->
-                new InboxClass(
-                    file.name().substring(0, file.name().lastIndexOf('.')),
-                    /* exists= */ true,
-                    /* makesId= */ text.contains("ConsumerRecord"),
-                    new ApplicationModule(project.moduleFolderOf(file.path()), List.of()),
-                    file.folder(),
-                    first(PACKAGE, text).orElse(""),
-                    clientOf(text),
-                    first(QUALIFIER, text),
-                    table,
-                    /* awaitsMigrations= */ text.contains("@DependsOnDatabaseInitialization")));
+        .map(table ->
+            new InboxClass(
+                file.name().substring(0, file.name().lastIndexOf('.')),
+                /* exists= */ true,
+                /* makesId= */ text.contains("ConsumerRecord"),
+                new ApplicationModule(project.moduleFolderOf(file.path()), List.of()),
+                file.folder(),
+                first(PACKAGE, text).orElse(""),
+                clientOf(text),
+                first(QUALIFIER, text),
+                table,
+                /* awaitsMigrations= */ text.contains("@DependsOnDatabaseInitialization")));
   }
 
   private static Client clientOf(String text) {

@@ -22,26 +22,22 @@ public record AcceptingComment(FixDetails.Snippet code, String line, String acce
   /** Returns the comment for one place; empty in a file that takes none, such as JSON or Scala. */
   static Optional<AcceptingComment> ofPlace(Site site, SourceTree sources) {
     return insertion(site, sources)
-        .map(
-            comment ->
-                new AcceptingComment(
-                    code(comment, "<reason>", site),
-                    comment.line() == site.startLine()
-                        ? "the reported line"
-                        : "line " + comment.line(),
-                    "it"));
+        .map(comment ->
+            new AcceptingComment(
+                code(comment, "<reason>", site),
+                comment.line() == site.startLine() ? "the reported line" : "line " + comment.line(),
+                "it"));
   }
 
   /** Returns the comment for all places that have the cause at {@code site}. */
   static Optional<AcceptingComment> ofCause(Site site, SourceTree sources) {
     String file = Folders.name(site.file());
     return insertion(site, sources)
-        .map(
-            comment ->
-                new AcceptingComment(
-                    code(comment, Suppression.ALL_USES + " <reason>", site),
-                    file + ":" + comment.line(),
-                    "all affected places"));
+        .map(comment ->
+            new AcceptingComment(
+                code(comment, Suppression.ALL_USES + " <reason>", site),
+                file + ":" + comment.line(),
+                "all affected places"));
   }
 
   /** Returns the comment above a listener that accepts the places with these marks. */
@@ -71,11 +67,10 @@ public record AcceptingComment(FixDetails.Snippet code, String line, String acce
     return sources
         .file(site.file())
         .map(sources::text)
-        .flatMap(
-            text ->
-                site.equals(Site.startOf(site.file()))
-                    ? SuppressionInsertion.atTop(MainCheckAccount.RULE, text)
-                    : SuppressionInsertion.of(MainCheckAccount.RULE, site.startLine(), text));
+        .flatMap(text ->
+            site.equals(Site.startOf(site.file()))
+                ? SuppressionInsertion.atTop(MainCheckAccount.RULE, text)
+                : SuppressionInsertion.of(MainCheckAccount.RULE, site.startLine(), text));
   }
 
   private static FixDetails.Snippet code(SuppressionInsertion comment, String reason, Site site) {

@@ -61,12 +61,11 @@ final class Counterexamples {
       return problems;
     }
     return problems.stream()
-        .map(
-            problem ->
-                problem.counterexample().isEmpty()
-                        && !problem.circumstances().contains(Circumstance.CONTAINER_DEFAULT)
-                    ? problem.withCounterexample(of(problem, info))
-                    : problem)
+        .map(problem ->
+            problem.counterexample().isEmpty()
+                    && !problem.circumstances().contains(Circumstance.CONTAINER_DEFAULT)
+                ? problem.withCounterexample(of(problem, info))
+                : problem)
         .toList();
   }
 }

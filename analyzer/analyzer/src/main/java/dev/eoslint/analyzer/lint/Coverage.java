@@ -130,9 +130,8 @@ public record Coverage(
   public boolean hasUnsupportedCode() {
     return gaps.stream()
         .map(CoverageGap::kind)
-        .anyMatch(
-            kind ->
-                kind == CoverageGap.Kind.UNSUPPORTED_FRAMEWORK
-                    || kind == CoverageGap.Kind.UNSUPPORTED_LANGUAGE);
+        .anyMatch(kind ->
+            kind == CoverageGap.Kind.UNSUPPORTED_FRAMEWORK
+                || kind == CoverageGap.Kind.UNSUPPORTED_LANGUAGE);
   }
 }

@@ -62,12 +62,8 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
     gaps.removeIf(gap -> gap.site().library().isPresent());
     gaps.addAll(
         Unreached.gaps(read.endpoints(), flows, gaps).stream()
-            .filter(
-                gap ->
-                    !application
-                        .consuming()
-                        .replyContainers()
-                        .contains(new ReplyContainer(gap.site())))
+            .filter(gap ->
+                !application.consuming().replyContainers().contains(new ReplyContainer(gap.site())))
             .filter(gap -> isReported(gap.site()))
             .toList());
     if (flows.isEmpty() && gaps.isEmpty()) {
@@ -128,11 +124,10 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
     return !config.complete()
         || GUARANTEE_KEYS.stream()
             .flatMap(key -> SettingResolver.possible(config, key).stream())
-            .anyMatch(
-                setting ->
-                    setting.conditional()
-                        || setting.value().hasPart(Value.Unknown.class)
-                        || setting.value().hasPart(Value.External.class));
+            .anyMatch(setting ->
+                setting.conditional()
+                    || setting.value().hasPart(Value.Unknown.class)
+                    || setting.value().hasPart(Value.External.class));
   }
 
   /** Returns the gaps of the analysis, of the notices and of unsupported code. */
@@ -141,9 +136,8 @@ record CoverageSurvey(SourceTree sources, Predicate<String> reported) {
     gaps.removeIf(gap -> !isReported(gap.site()));
     Set<Site> recorded = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
     notices.stream()
-        .filter(
-            notice ->
-                notice.level() == Notice.Level.INCOMPLETE && !recorded.contains(notice.site()))
+        .filter(notice ->
+            notice.level() == Notice.Level.INCOMPLETE && !recorded.contains(notice.site()))
         .map(CoverageSurvey::gap)
         .forEach(gaps::add);
     gaps.addAll(

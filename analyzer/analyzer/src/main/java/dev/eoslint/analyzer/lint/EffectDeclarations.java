@@ -60,14 +60,12 @@ final class EffectDeclarations {
       boolean addsAlike = kind.equals(other.kind) && key.equals(other.key);
       return METHODS.stream()
           .filter(property -> type.equals(other.type))
-          .flatMap(
-              property ->
-                  methods(property).stream()
-                      .filter(
-                          method ->
-                              other.methods(property).contains(method)
-                                  ? property.equals("adds") && !addsAlike
-                                  : other.lists(method)));
+          .flatMap(property ->
+              methods(property).stream()
+                  .filter(method ->
+                      other.methods(property).contains(method)
+                          ? property.equals("adds") && !addsAlike
+                          : other.lists(method)));
     }
 
     private boolean lists(String method) {
@@ -177,12 +175,10 @@ final class EffectDeclarations {
         String type = item.type.orElseThrow();
         earlier.stream()
             .flatMap(item::contradictedBy)
-            .forEach(
-                method ->
-                    syntax.complain(
-                        item.site,
-                        "An earlier entry says something else of '%s.%s'."
-                            .formatted(type, method)));
+            .forEach(method ->
+                syntax.complain(
+                    item.site,
+                    "An earlier entry says something else of '%s.%s'.".formatted(type, method)));
         earlier.add(item);
         clients.add(
             new DeclaredClient(

@@ -62,10 +62,8 @@ final class EnvironmentProblems {
     List<Occurrence> own =
         IntStream.range(0, models.size())
             .boxed()
-            .flatMap(
-                model ->
-                    problems.get(model).stream()
-                        .map(problem -> new Occurrence(rule, problem, model)))
+            .flatMap(model ->
+                problems.get(model).stream().map(problem -> new Occurrence(rule, problem, model)))
             .filter(each -> !comparesIdsAcrossStages(each))
             .toList();
     byRule.put(rule.name(), own);
@@ -128,13 +126,10 @@ final class EnvironmentProblems {
     }
     List<String> names =
         harmful.stream()
-            .flatMap(
-                each ->
-                    modulesOf(each).stream()
-                        .flatMap(
-                            module ->
-                                Stream.ofNullable(
-                                    models.get(each.model()).environments().get(module))))
+            .flatMap(each ->
+                modulesOf(each).stream()
+                    .flatMap(module ->
+                        Stream.ofNullable(models.get(each.model()).environments().get(module))))
             .distinct()
             .toList();
     if (names.isEmpty()
@@ -184,17 +179,16 @@ final class EnvironmentProblems {
     return Stream.concat(
             Stream.of(found.problem().site()),
             found.problem().related().stream().map(RelatedSite::site))
-        .map(
-            place ->
-                Stream.concat(
-                        application.clients().stream()
-                            .filter(client -> FlowPlaces.setsUp(place, client))
-                            .map(Client::module),
-                        application.flows().stream()
-                            .filter(flow -> FlowPlaces.bearsOn(place, flow))
-                            .map(Flow::module))
-                    .distinct()
-                    .toList());
+        .map(place ->
+            Stream.concat(
+                    application.clients().stream()
+                        .filter(client -> FlowPlaces.setsUp(place, client))
+                        .map(Client::module),
+                    application.flows().stream()
+                        .filter(flow -> FlowPlaces.bearsOn(place, flow))
+                        .map(Flow::module))
+                .distinct()
+                .toList());
   }
 
   private static Problem withSentence(Problem problem, String sentence) {

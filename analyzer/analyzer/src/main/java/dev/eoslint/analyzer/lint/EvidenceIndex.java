@@ -48,9 +48,8 @@ final class EvidenceIndex {
             .collect(Collectors.groupingBy(DeliveryHazard::site));
     application.flows().stream()
         .flatMap(flow -> flow.review().suspects().stream())
-        .forEach(
-            suspect ->
-                suspect.evidence().ifPresent(evidence -> add(decided, suspect.site(), evidence)));
+        .forEach(suspect ->
+            suspect.evidence().ifPresent(evidence -> add(decided, suspect.site(), evidence)));
     application
         .hazards(DeliveryHazard.class)
         .forEach(hazard -> of(hazard).ifPresent(evidence -> add(stated, hazard.site(), evidence)));
@@ -60,11 +59,8 @@ final class EvidenceIndex {
         .forEach(fault -> add(stated, fault.site(), EvidenceClass.EARLY_COMMIT));
     for (Flow flow : application.flows()) {
       flow.effects()
-          .forEach(
-              each ->
-                  callers
-                      .computeIfAbsent(each.effect().site(), first -> new ArrayList<>())
-                      .add(flow));
+          .forEach(each ->
+              callers.computeIfAbsent(each.effect().site(), first -> new ArrayList<>()).add(flow));
     }
     Stream.concat(
             application.flows().stream()
@@ -136,13 +132,12 @@ final class EvidenceIndex {
     RuleInfo info = rule.getClass().getAnnotation(RuleInfo.class);
     List<EvidenceClass> ofRule = info == null ? List.of() : takenBy(info);
     return problems.stream()
-        .map(
-            problem ->
-                classOf(problem, ofRule)
-                    // A proof from the producer's states needs no simulated run.
-                    .filter(any -> problem.proof().filter(Proof::isComplete).isEmpty())
-                    .map(problem::withEvidence)
-                    .orElse(problem))
+        .map(problem ->
+            classOf(problem, ofRule)
+                // A proof from the producer's states needs no simulated run.
+                .filter(any -> problem.proof().filter(Proof::isComplete).isEmpty())
+                .map(problem::withEvidence)
+                .orElse(problem))
         .toList();
   }
 
@@ -167,11 +162,10 @@ final class EvidenceIndex {
     return Stream.concat(ofLoss(problem), ofEffect)
         .flatMap(classes -> ofRule.stream().filter(classes::contains))
         .findFirst()
-        .map(
-            evidence ->
-                isRepetition(evidence) && problem.counterexample().isEmpty()
-                    ? EvidenceClass.UNCONFIRMED
-                    : evidence);
+        .map(evidence ->
+            isRepetition(evidence) && problem.counterexample().isEmpty()
+                ? EvidenceClass.UNCONFIRMED
+                : evidence);
   }
 
   /**
@@ -180,24 +174,18 @@ final class EvidenceIndex {
    */
   private Stream<Set<EvidenceClass>> ofLoss(Problem problem) {
     return harms.getOrDefault(problem.site(), List.of()).stream()
-        .filter(
-            harm ->
-                !harm.counterexample().isEmpty()
-                    && harm.counterexample().equals(problem.counterexample()))
+        .filter(harm ->
+            !harm.counterexample().isEmpty()
+                && harm.counterexample().equals(problem.counterexample()))
         .min(
-            Comparator.comparing(
-                harm ->
-                    harm.evidence()
-                        .map(EvidenceTable::severityOf)
-                        .equals(Optional.of(Severity.INFO))))
-        .map(
-            harm ->
-                Stream.concat(harm.evidence().stream(), of((DeliveryHazard) harm).stream())
-                    .map(Set::of))
-        .orElseGet(
-            () ->
-                Stream.of(decided, stated)
-                    .flatMap(index -> Stream.ofNullable(index.get(problem.site()))));
+            Comparator.comparing(harm ->
+                harm.evidence().map(EvidenceTable::severityOf).equals(Optional.of(Severity.INFO))))
+        .map(harm ->
+            Stream.concat(harm.evidence().stream(), of((DeliveryHazard) harm).stream())
+                .map(Set::of))
+        .orElseGet(() ->
+            Stream.of(decided, stated)
+                .flatMap(index -> Stream.ofNullable(index.get(problem.site()))));
   }
 
   /** A listener without a transaction can share its helper with one that has. */

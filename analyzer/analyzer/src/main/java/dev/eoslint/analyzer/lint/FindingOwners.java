@@ -119,13 +119,12 @@ public final class FindingOwners {
   /** Returns owners by which some findings harm only the modules of these callers. */
   FindingOwners narrowedTo(Map<Finding, List<EffectCallers.Caller>> some) {
     Map<List<Object>, Set<String>> modules = new HashMap<>();
-    some.forEach(
-        (finding, its) ->
-            modules.put(
-                placeOf(finding),
-                its.stream()
-                    .flatMap(caller -> caller.modules().stream())
-                    .collect(Collectors.toUnmodifiableSet())));
+    some.forEach((finding, its) ->
+        modules.put(
+            placeOf(finding),
+            its.stream()
+                .flatMap(caller -> caller.modules().stream())
+                .collect(Collectors.toUnmodifiableSet())));
     return new FindingOwners(
         finding ->
             Optional.ofNullable(modules.get(placeOf(finding))).orElseGet(() -> harmedBy(finding)),

@@ -22,10 +22,9 @@ final class FlowPlaces {
   static boolean isWorkOf(Site place, Flow flow) {
     return flow.effects().stream().anyMatch(each -> each.effect().site().equals(place))
         || flow.outputs().stream()
-            .anyMatch(
-                output ->
-                    output.site().equals(place)
-                        || output.producer().filter(each -> setsUp(place, each)).isPresent());
+            .anyMatch(output ->
+                output.site().equals(place)
+                    || output.producer().filter(each -> setsUp(place, each)).isPresent());
   }
 
   /** Returns whether a flow runs the code at {@code place}, or its consumer is set up there. */
@@ -62,10 +61,9 @@ final class FlowPlaces {
         || (client instanceof Producer producer
             && producer.identities().stream().anyMatch(id -> id.site().contains(place)))
         || client.configs().stream()
-            .anyMatch(
-                config ->
-                    config.beginning().filter(place::equals).isPresent()
-                        || config.settings().stream()
-                            .anyMatch(setting -> setting.site().contains(place)));
+            .anyMatch(config ->
+                config.beginning().filter(place::equals).isPresent()
+                    || config.settings().stream()
+                        .anyMatch(setting -> setting.site().contains(place)));
   }
 }

@@ -30,10 +30,9 @@ final class GuessGate {
   private static boolean fails(Problem problem, Rule rule) {
     return problem
         .severity()
-        .or(
-            () ->
-                Optional.ofNullable(rule.getClass().getAnnotation(RuleInfo.class))
-                    .map(RuleInfo::severity))
+        .or(() ->
+            Optional.ofNullable(rule.getClass().getAnnotation(RuleInfo.class))
+                .map(RuleInfo::severity))
         .filter(severity -> severity == Severity.INFO)
         .isEmpty();
   }

@@ -77,9 +77,8 @@ final class HarmedModules {
     Stream<AnalysisUnit> using =
         models
             .reading(place.file())
-            .filter(
-                unit ->
-                    unit.members().contains(holder) || uses(models.linked(Set.of(unit)), place));
+            .filter(unit ->
+                unit.members().contains(holder) || uses(models.linked(Set.of(unit)), place));
     return foldersOf(showing.isEmpty() ? using.toList() : showing, place);
   }
 
@@ -114,10 +113,9 @@ final class HarmedModules {
         models.linked(Set.of(unit)).flows().stream().filter(flow -> isPartOf(site, flow)).toList();
     return !flows.isEmpty()
         && flows.stream()
-            .allMatch(
-                flow ->
-                    flow.origin().kind() == Flow.Kind.LISTENER
-                        && modules.isService(modules.owning(flow.entry().file())));
+            .allMatch(flow ->
+                flow.origin().kind() == Flow.Kind.LISTENER
+                    && modules.isService(modules.owning(flow.entry().file())));
   }
 
   /** Returns the folders of the applications that a deployment file runs. */
@@ -135,14 +133,11 @@ final class HarmedModules {
     Stream<AnalysisUnit> configured =
         models.all().stream()
             .filter(any -> !site.isInCode())
-            .filter(
-                unit ->
-                    models
-                        .clientsOf(unit)
-                        .anyMatch(
-                            client ->
-                                project.includes(client.module())
-                                    || FlowPlaces.setsUp(site, client)));
+            .filter(unit ->
+                models
+                    .clientsOf(unit)
+                    .anyMatch(client ->
+                        project.includes(client.module()) || FlowPlaces.setsUp(site, client)));
     return Stream.concat(models.reading(site.file()), configured).distinct().toList();
   }
 
@@ -177,9 +172,8 @@ final class HarmedModules {
   private boolean addsTo(Set<AnalysisUnit> partners, AnalysisUnit unit, Finding finding) {
     return partners.stream()
             .filter(partner -> !partner.equals(unit))
-            .anyMatch(
-                partner ->
-                    !again(finding, Set.of(unit, partner)).equals(again(finding, Set.of(partner))))
+            .anyMatch(partner ->
+                !again(finding, Set.of(unit, partner)).equals(again(finding, Set.of(partner))))
         && uses(models.linked(Set.of(unit)), finding.site());
   }
 

@@ -36,9 +36,8 @@ final class IneffectiveSettings {
         Pattern.compile("(?U)\\b" + Pattern.quote(profile) + "\\b").asPredicate();
     return sources.files().stream()
         .filter(file -> SpringEnvironment.reads(file.path()))
-        .anyMatch(
-            file ->
-                mentions.test(file.name())
-                    || mentions.test(sources.text(file).withoutComments().content()));
+        .anyMatch(file ->
+            mentions.test(file.name())
+                || mentions.test(sources.text(file).withoutComments().content()));
   }
 }

@@ -50,25 +50,23 @@ public record Inspection(
     return new Inspection(
         verdict,
         flows.stream()
-            .flatMap(
-                flow ->
-                    Stream.of(
-                        List.of(flow.origin().declaration()), flow.reached(), flow.review().code()))
+            .flatMap(flow ->
+                Stream.of(
+                    List.of(flow.origin().declaration()), flow.reached(), flow.review().code()))
             .flatMap(List::stream)
             .distinct()
             .toList(),
         flows.stream()
             .flatMap(flow -> flow.review().suspects().stream())
-            .map(
-                it ->
-                    new Suspect(
-                        it.site(),
-                        it.kind(),
-                        it.name(),
-                        it.outcome(),
-                        mask.apply(it.reason()),
-                        it.evidence(),
-                        it.form()))
+            .map(it ->
+                new Suspect(
+                    it.site(),
+                    it.kind(),
+                    it.name(),
+                    it.outcome(),
+                    mask.apply(it.reason()),
+                    it.evidence(),
+                    it.form()))
             .distinct()
             .sorted(Comparator.comparing(Suspect::site))
             .toList(),

@@ -87,17 +87,15 @@ final class ItemSuppressions {
     Set<String> marks = uses.stream().map(Use::mark).collect(Collectors.toSet());
     List<Suppression> own =
         reviews.stream()
-            .filter(
-                review ->
-                    review.rules().stream().anyMatch(name -> name.accepts(MainCheckAccount.RULE)))
+            .filter(review ->
+                review.rules().stream().anyMatch(name -> name.accepts(MainCheckAccount.RULE)))
             .filter(review -> uses.stream().anyMatch(use -> reaches(review, use.listener())))
             .filter(review -> !Collections.disjoint(review.places().orElseThrow(), marks))
             .toList();
-    own.forEach(
-        review ->
-            review.rules().stream()
-                .filter(name -> name.accepts(MainCheckAccount.RULE))
-                .forEach(suppressions::markUsed));
+    own.forEach(review ->
+        review.rules().stream()
+            .filter(name -> name.accepts(MainCheckAccount.RULE))
+            .forEach(suppressions::markUsed));
     List<Suppression> valid =
         own.stream().filter(review -> !SuppressionWithoutReason.lacksReason(review)).toList();
     valid.forEach(review -> review.places().orElseThrow().forEach(marks::remove));
@@ -194,11 +192,10 @@ final class ItemSuppressions {
     Map<Finding, String> closed = new HashMap<>();
     suppressions.suppressed().forEach(each -> closed.put(each.finding(), sentence(each.reason())));
     return account
-        .map(
-            item ->
-                reasons.containsKey(item)
-                    ? item.accepted(sentence(reasons.get(item)))
-                    : reviewed.getOrDefault(item, item))
+        .map(item ->
+            reasons.containsKey(item)
+                ? item.accepted(sentence(reasons.get(item)))
+                : reviewed.getOrDefault(item, item))
         .restrictedTo(selected, sites, unchecked)
         .closing(closed);
   }

@@ -45,12 +45,11 @@ record LibraryProblems(List<Flow> flows, Peers peers) {
         .reduce((outer, inner) -> inner)
         .or(() -> usesOf(problem.site()).min(Comparator.naturalOrder()))
         .or(() -> related.stream().filter(LibraryProblems::isOwn).findFirst())
-        .or(
-            () ->
-                related.stream()
-                    .filter(place -> isBeside(place, problem.site()))
-                    .flatMap(this::usesOf)
-                    .findFirst());
+        .or(() ->
+            related.stream()
+                .filter(place -> isBeside(place, problem.site()))
+                .flatMap(this::usesOf)
+                .findFirst());
   }
 
   /** Each application has its own copy of a library, and a rule may relate two applications. */

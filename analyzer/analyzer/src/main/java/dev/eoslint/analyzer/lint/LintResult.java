@@ -190,9 +190,8 @@ public record LintResult(
   public LintResult replacing(Map<Finding, Finding> parts) {
     List<Finding> open =
         findings.stream()
-            .map(
-                each ->
-                    each.unfolded().stream().map(part -> parts.getOrDefault(part, part)).toList())
+            .map(each ->
+                each.unfolded().stream().map(part -> parts.getOrDefault(part, part)).toList())
             .map(Repetitions::folded)
             .toList();
     return with(open, notices, known, guarantees);

@@ -193,12 +193,11 @@ final class LintRun {
             () -> promised ? UnmatchedGuarantee.in(promises.get(), covered) : List.of()));
     boolean allRead = unusedIsCertain();
     Judged verdicts = verdicts(promises);
-    notices.removeIf(
-        notice ->
-            !notice.site().equals(NO_FILE)
-                && !isOwnAndSelected(notice.site())
-                && settings.runtime().configuration().stream()
-                    .noneMatch(each -> each.site().equals(notice.site())));
+    notices.removeIf(notice ->
+        !notice.site().equals(NO_FILE)
+            && !isOwnAndSelected(notice.site())
+            && settings.runtime().configuration().stream()
+                .noneMatch(each -> each.site().equals(notice.site())));
     CoverageSurvey survey = new CoverageSurvey(sources, selection::contains);
     VerdictGaps listed = survey.listed(read, notices, verdicts.flows(), verdicts.reported());
     Coverage coverage =
@@ -330,12 +329,11 @@ final class LintRun {
     for (ResolvedModule module : request.modules()) {
       byFolder.put(module.folder(), module.classPath());
     }
-    byFolder.forEach(
-        (folder, jars) -> {
-          if (!jars.isEmpty() && folder.normalize().startsWith(request.root())) {
-            ofModules.put(TreePath.of(request.root(), folder.normalize()).toString(), jars);
-          }
-        });
+    byFolder.forEach((folder, jars) -> {
+      if (!jars.isEmpty() && folder.normalize().startsWith(request.root())) {
+        ofModules.put(TreePath.of(request.root(), folder.normalize()).toString(), jars);
+      }
+    });
     return libraries.read()
         ? new ClassPaths(
             ofModules,
@@ -367,12 +365,11 @@ final class LintRun {
       SourceTree sources,
       List<PromiseComment> comments) {
     List<Notice> all = List.copyOf(notices);
-    return new Deferred<>(
-        () -> {
-          List<CoverageGap> gaps = new CoverageSurvey(sources, file -> true).gaps(read, all);
-          Verdicts verdicts = new Verdicts(deployed, gaps, redaction::of, this::fromHome);
-          return new Promises(verdicts, comments, settings.guarantees(), selection.home());
-        });
+    return new Deferred<>(() -> {
+      List<CoverageGap> gaps = new CoverageSurvey(sources, file -> true).gaps(read, all);
+      Verdicts verdicts = new Verdicts(deployed, gaps, redaction::of, this::fromHome);
+      return new Promises(verdicts, comments, settings.guarantees(), selection.home());
+    });
   }
 
   private boolean isReported(NamedPipeline pipeline) {

@@ -104,15 +104,14 @@ public final class LintSession {
     LintRun run = runs.apply(request, focus);
     peers = run.readPeers(peers);
     Memory current = memoryFor(run.scope(), request.settings().clients());
-    return DeepStack.call(
-        () -> {
-          current.sources().update(request.buffers(), takeChanged());
-          Project project =
-              current
-                  .projects()
-                  .read(request.modules(), request.settings().libraries().mavenRepository());
-          return run.redacted(run.result(project, current.sources(), current.analysis(), progress));
-        });
+    return DeepStack.call(() -> {
+      current.sources().update(request.buffers(), takeChanged());
+      Project project =
+          current
+              .projects()
+              .read(request.modules(), request.settings().libraries().mavenRepository());
+      return run.redacted(run.result(project, current.sources(), current.analysis(), progress));
+    });
   }
 
   /**

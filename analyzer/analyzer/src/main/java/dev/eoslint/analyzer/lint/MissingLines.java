@@ -40,18 +40,15 @@ final class MissingLines {
 
   /** Takes the problems of each rule, by its name. */
   MissingLines(Map<String, List<Problem>> problems) {
-    problems.forEach(
-        (rule, ofRule) ->
-            ofRule.forEach(
-                problem ->
-                    problem
-                        .intent()
-                        .ifPresent(
-                            intent ->
-                                intents
-                                    .computeIfAbsent(
-                                        new Place(rule, problem.site()), first -> new ArrayList<>())
-                                    .add(intent))));
+    problems.forEach((rule, ofRule) ->
+        ofRule.forEach(problem ->
+            problem
+                .intent()
+                .ifPresent(intent ->
+                    intents
+                        .computeIfAbsent(
+                            new Place(rule, problem.site()), first -> new ArrayList<>())
+                        .add(intent))));
   }
 
   boolean isFixable(Finding finding) {
@@ -99,10 +96,9 @@ final class MissingLines {
         .<List<?>>map(
             naming -> List.of(naming.file(), naming.propertyFor(added.key()), naming.anchor()))
         // Two maps can share all their constants, but not the statements that put them.
-        .orElseGet(
-            () ->
-                config.settings().stream()
-                    .map(setting -> List.of(setting.site(), setting.value().origins()))
-                    .toList());
+        .orElseGet(() ->
+            config.settings().stream()
+                .map(setting -> List.of(setting.site(), setting.value().origins()))
+                .toList());
   }
 }

@@ -59,16 +59,15 @@ public final class Mistakes {
       Map<String, List<Problem>> problems,
       List<Finding> findings,
       SettingPlaces profiles) {
-    problems.forEach(
-        (rule, ofRule) -> {
-          for (Problem problem : ofRule) {
-            Place place = new Place(rule, problem.site());
-            for (Object cause : problem.causes()) {
-              ranks.putIfAbsent(place, ranks.size());
-              add(place, cause);
-            }
-          }
-        });
+    problems.forEach((rule, ofRule) -> {
+      for (Problem problem : ofRule) {
+        Place place = new Place(rule, problem.site());
+        for (Object cause : problem.causes()) {
+          ranks.putIfAbsent(place, ranks.size());
+          add(place, cause);
+        }
+      }
+    });
     for (Finding finding : findings) {
       byDefault.put(new Place(finding), finding);
       if (finding.severity() != Severity.ERROR) {
@@ -81,17 +80,13 @@ public final class Mistakes {
         .forEach(this::addEffects);
     application.flows().stream()
         .flatMap(flow -> flow.review().suspects().stream())
-        .filter(
-            suspect ->
-                suspect.kind() != Suspect.Kind.CALL
-                    && suspect.kind() != Suspect.Kind.COUNTEREXAMPLE)
+        .filter(suspect ->
+            suspect.kind() != Suspect.Kind.CALL && suspect.kind() != Suspect.Kind.COUNTEREXAMPLE)
         .forEach(suspect -> kinds.putIfAbsent(suspect.site(), word(suspect.kind())));
     application.flows().stream()
         .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER && flow.isTransactional())
-        .forEach(
-            flow ->
-                kinds.putIfAbsent(
-                    flow.entry(), flow.outputs().isEmpty() ? Extent.SINK : Extent.RELAY));
+        .forEach(flow ->
+            kinds.putIfAbsent(flow.entry(), flow.outputs().isEmpty() ? Extent.SINK : Extent.RELAY));
   }
 
   /** Takes the effects of one pipeline or transaction. */

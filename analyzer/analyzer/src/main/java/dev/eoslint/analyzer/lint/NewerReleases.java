@@ -42,13 +42,12 @@ record NewerReleases(List<NewerRelease> releases, KafkaApplication application) 
     return releases.stream()
         .filter(release -> restsOn(release, problem))
         .findFirst()
-        .map(
-            release ->
-                lowered(
-                    problem,
-                    severity,
-                    isWrittenDown(problem, rule) ? Severity.WARNING : Severity.INFO,
-                    release))
+        .map(release ->
+            lowered(
+                problem,
+                severity,
+                isWrittenDown(problem, rule) ? Severity.WARNING : Severity.INFO,
+                release))
         .orElse(problem);
   }
 
@@ -122,9 +121,8 @@ record NewerReleases(List<NewerRelease> releases, KafkaApplication application) 
     Stream<Site> settings =
         client.configs().stream()
             .flatMap(config -> config.lastSetting(key).stream())
-            .flatMap(
-                setting ->
-                    Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()));
+            .flatMap(setting ->
+                Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()));
     boolean hasDefault =
         client.configs().stream()
             .flatMap(config -> config.frameworkDefaults().stream())

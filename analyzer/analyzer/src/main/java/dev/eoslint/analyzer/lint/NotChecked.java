@@ -47,20 +47,18 @@ final class NotChecked {
     causes.stream()
         .map(SharedCause::heading)
         .filter(cause -> counts.getOrDefault(cause, 0L) > 1)
-        .forEach(
-            cause ->
-                AcceptingComment.ofCause(cause.site(), sources)
-                    .ifPresent(comment -> shared.put(cause, comment)));
+        .forEach(cause ->
+            AcceptingComment.ofCause(cause.site(), sources)
+                .ifPresent(comment -> shared.put(cause, comment)));
     return places.stream()
-        .map(
-            place ->
-                problem(
-                    place,
-                    place
-                        .fixDetails()
-                        .cause()
-                        .map(shared::get)
-                        .or(() -> AcceptingComment.ofPlace(place.site(), sources))))
+        .map(place ->
+            problem(
+                place,
+                place
+                    .fixDetails()
+                    .cause()
+                    .map(shared::get)
+                    .or(() -> AcceptingComment.ofPlace(place.site(), sources))))
         .toList();
   }
 

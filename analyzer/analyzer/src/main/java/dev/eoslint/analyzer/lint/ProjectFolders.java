@@ -107,15 +107,14 @@ public record ProjectFolders(@Api Path root, Path service) {
                 facts.transactionalTopics(),
                 facts.peers(),
                 facts.configuration().stream()
-                    .map(
-                        each ->
-                            new RuntimeFacts.Configuration(
-                                Folders.resolve(folder, each.folder()).orElse(folder),
-                                Folders.resolve(folder, each.file()).orElse(each.file()),
-                                each.key(),
-                                each.site(),
-                                each.location(),
-                                each.environment()))
+                    .map(each ->
+                        new RuntimeFacts.Configuration(
+                            Folders.resolve(folder, each.folder()).orElse(folder),
+                            Folders.resolve(folder, each.file()).orElse(each.file()),
+                            each.key(),
+                            each.site(),
+                            each.location(),
+                            each.environment()))
                     .toList()))
         .withOverrides(
             settings.overrides().stream()

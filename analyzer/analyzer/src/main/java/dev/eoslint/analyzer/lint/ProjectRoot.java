@@ -31,10 +31,9 @@ public final class ProjectRoot {
     return upwardsFrom(common)
         .filter(ProjectRoot::isMarked)
         .findFirst()
-        .orElseGet(
-            () ->
-                parents.stream()
-                    .reduce(EnclosingProject.of(common).orElse(common), ProjectRoot::commonFolder));
+        .orElseGet(() ->
+            parents.stream()
+                .reduce(EnclosingProject.of(common).orElse(common), ProjectRoot::commonFolder));
   }
 
   /**
@@ -87,10 +86,9 @@ public final class ProjectRoot {
     while (common.isPresent() && !second.startsWith(common.get())) {
       common = parent(common);
     }
-    return common.orElseThrow(
-        () ->
-            new IllegalArgumentException(
-                "'%s' and '%s' lie on different drives.".formatted(first, second)));
+    return common.orElseThrow(() ->
+        new IllegalArgumentException(
+            "'%s' and '%s' lie on different drives.".formatted(first, second)));
   }
 
   private static boolean isMarked(Path folder) {

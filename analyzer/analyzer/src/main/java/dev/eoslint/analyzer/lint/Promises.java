@@ -127,10 +127,9 @@ final class Promises {
 
   List<Inspection> inspections(UnaryOperator<String> mask) {
     return verdicts.pipelines().stream()
-        .map(
-            each ->
-                Inspection.of(
-                    verdicts.judge(each, List.of()), each.flows(), verdicts.settingsOf(each), mask))
+        .map(each ->
+            Inspection.of(
+                verdicts.judge(each, List.of()), each.flows(), verdicts.settingsOf(each), mask))
         .toList();
   }
 
@@ -151,9 +150,8 @@ final class Promises {
 
   private Stream<Promise> promisesOf(Flow flow) {
     return verdicts.pipelines().stream()
-        .filter(
-            pipeline ->
-                pipeline.flows().stream().anyMatch(each -> each.entry().equals(flow.entry())))
+        .filter(pipeline ->
+            pipeline.flows().stream().anyMatch(each -> each.entry().equals(flow.entry())))
         .flatMap(pipeline -> byPipeline.getOrDefault(pipeline.id(), List.of()).stream());
   }
 

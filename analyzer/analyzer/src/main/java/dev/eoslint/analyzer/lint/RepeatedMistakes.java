@@ -59,16 +59,14 @@ final class RepeatedMistakes {
     Map<Optional<Finding>, List<Finding>> byCause =
         findings.stream().sorted().collect(Collectors.groupingBy(repetitions::causeOf));
     return groups(byCause.getOrDefault(Optional.empty(), List.of()), mistakes)
-        .map(
-            group ->
-                Stream.concat(
-                        group.stream(),
-                        group.stream()
-                            .flatMap(
-                                part ->
-                                    byCause.getOrDefault(Optional.of(part), List.of()).stream()))
-                    .sorted(Finding.WORST_FIRST)
-                    .toList())
+        .map(group ->
+            Stream.concat(
+                    group.stream(),
+                    group.stream()
+                        .flatMap(
+                            part -> byCause.getOrDefault(Optional.of(part), List.of()).stream()))
+                .sorted(Finding.WORST_FIRST)
+                .toList())
         .map(Repetitions::folded)
         .sorted()
         .toList();

@@ -112,10 +112,9 @@ final class RuleRunner {
   List<Finding> unmerged(Finding finding) {
     return problems.getOrDefault(finding.rule(), List.of()).stream()
         .filter(problem -> problem.site().equals(finding.site()))
-        .flatMap(
-            problem ->
-                named(finding.rule())
-                    .flatMap(rule -> findings.findings(rule, List.of(problem)).stream()))
+        .flatMap(problem ->
+            named(finding.rule())
+                .flatMap(rule -> findings.findings(rule, List.of(problem)).stream()))
         .toList();
   }
 

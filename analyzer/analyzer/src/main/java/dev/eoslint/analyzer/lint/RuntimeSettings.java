@@ -75,11 +75,9 @@ final class RuntimeSettings {
             entry,
             PATH,
             "'configuration' takes a list of files, or one per folder, as in 'orders: [deploy/orders.yml]'. An item can be an environment, as in '- prod: [ops/prod.yml]'.")
-        .ifPresent(
-            file ->
-                configuration.add(
-                    RuntimeFacts.Configuration.of(
-                        folder.get(), environment, file, entry.valueSite())));
+        .ifPresent(file ->
+            configuration.add(
+                RuntimeFacts.Configuration.of(folder.get(), environment, file, entry.valueSite())));
   }
 
   void readProfile(String rest, ConfigEntry entry) {

@@ -33,12 +33,11 @@ final class SecretMask {
    */
   SecretMask(Map<String, String> namesBySecret, Set<String> wholes) {
     Map<String, Integer> uses = new HashMap<>();
-    namesBySecret.forEach(
-        (secret, name) -> {
-          String shown = name.matches("[\\w.\\[\\]-]{1,80}") ? name : "a secret";
-          int number = uses.merge(shown, 1, Integer::sum);
-          masks.put(secret, "<value of %s%s>".formatted(shown, number == 1 ? "" : " #" + number));
-        });
+    namesBySecret.forEach((secret, name) -> {
+      String shown = name.matches("[\\w.\\[\\]-]{1,80}") ? name : "a secret";
+      int number = uses.merge(shown, 1, Integer::sum);
+      masks.put(secret, "<value of %s%s>".formatted(shown, number == 1 ? "" : " #" + number));
+    });
     if (!masks.isEmpty()) {
       Pattern anywhere = anyOf(masks.keySet(), Pattern::quote);
       Map<String, String> derived = new HashMap<>();

@@ -65,11 +65,10 @@ final class SecretSearch {
     Stream<Setting> ofClients =
         application.clients().stream()
             .flatMap(client -> client.configs().stream())
-            .flatMap(
-                config ->
-                    Stream.concat(
-                        config.settings().stream(),
-                        config.ignored().stream().map(IgnoredSetting::setting)));
+            .flatMap(config ->
+                Stream.concat(
+                    config.settings().stream(),
+                    config.ignored().stream().map(IgnoredSetting::setting)));
     return Stream.of(
             Stream.concat(ofClients, application.brokerSettings().stream())
                 .filter(setting -> !SecretNames.isSecret(setting.key()))

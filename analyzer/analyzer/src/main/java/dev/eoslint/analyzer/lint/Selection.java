@@ -26,10 +26,9 @@ final class Selection {
   /** Returns the projects around the inputs, and the inputs, which their project may ignore. */
   List<Path> toRead() {
     return request.inputs().stream()
-        .flatMap(
-            input ->
-                Stream.of(
-                    EnclosingProject.within(request.root().normalize(), input.normalize()), input))
+        .flatMap(input ->
+            Stream.of(
+                EnclosingProject.within(request.root().normalize(), input.normalize()), input))
         .toList();
   }
 

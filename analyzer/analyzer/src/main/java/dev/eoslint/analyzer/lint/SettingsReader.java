@@ -128,10 +128,9 @@ final class SettingsReader {
     }
     syntax
         .value(entry, Promises.words(), Promises::guarantee)
-        .ifPresent(
-            guarantee ->
-                guarantees.add(
-                    new GuaranteeSetting(rest.substring(1), new Promise(guarantee, entry.site()))));
+        .ifPresent(guarantee ->
+            guarantees.add(
+                new GuaranteeSetting(rest.substring(1), new Promise(guarantee, entry.site()))));
   }
 
   private void readDocsUrl(ConfigEntry entry) {

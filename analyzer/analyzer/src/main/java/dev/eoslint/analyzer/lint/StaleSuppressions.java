@@ -41,11 +41,10 @@ record StaleSuppressions(KafkaApplication application, SourceTree sources) {
     return sources
         .file(scope.file())
         .map(sources::text)
-        .filter(
-            text ->
-                IntStream.rangeClosed(scope.startLine(), scope.endLine())
-                    .mapToObj(text::line)
-                    .allMatch(INERT.asMatchPredicate()))
+        .filter(text ->
+            IntStream.rangeClosed(scope.startLine(), scope.endLine())
+                .mapToObj(text::line)
+                .allMatch(INERT.asMatchPredicate()))
         .isPresent();
   }
 

@@ -77,9 +77,8 @@ record SuppressionStep(
     boolean lacksClasses =
         !read.outdated().isEmpty()
             || sources.mattering(FileKind.OTHER_JVM_SOURCE).stream()
-                .anyMatch(
-                    file ->
-                        KotlinText.isKotlin(file.path()) && !read.kotlin().contains(file.path()));
+                .anyMatch(file ->
+                    KotlinText.isKotlin(file.path()) && !read.kotlin().contains(file.path()));
     return file -> lacksClasses && !FileKind.JAVA.isOf(file);
   }
 }

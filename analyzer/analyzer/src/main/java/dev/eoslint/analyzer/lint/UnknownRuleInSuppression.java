@@ -36,11 +36,10 @@ final class UnknownRuleInSuppression {
     }
     return suppression.rules().stream()
         .filter(rule -> !catalogue.isRuleOrGroup(rule.name()))
-        .map(
-            rule ->
-                Problem.at(rule.site(), catalogue.unknown(rule.name()))
-                    .withWhy(WHY)
-                    .withFix(
-                        "Use the rule name that the finding shows in brackets, or remove it if nothing is reported here."));
+        .map(rule ->
+            Problem.at(rule.site(), catalogue.unknown(rule.name()))
+                .withWhy(WHY)
+                .withFix(
+                    "Use the rule name that the finding shows in brackets, or remove it if nothing is reported here."));
   }
 }

@@ -37,15 +37,12 @@ final class UnmetGuarantee {
    */
   static List<Problem> in(Promises promises, Predicate<String> lacksLibraries) {
     return promises.promised().stream()
-        .flatMap(
-            pipeline ->
-                pipeline.promises().stream()
-                    .filter(
-                        promise -> !pipeline.verdict().guarantee().satisfies(promise.guarantee()))
-                    .map(
-                        promise ->
-                            problem(pipeline, promise, lacksLibraries)
-                                .withRelated(promise.site(), "the promise")))
+        .flatMap(pipeline ->
+            pipeline.promises().stream()
+                .filter(promise -> !pipeline.verdict().guarantee().satisfies(promise.guarantee()))
+                .map(promise ->
+                    problem(pipeline, promise, lacksLibraries)
+                        .withRelated(promise.site(), "the promise")))
         .toList();
   }
 

@@ -34,18 +34,16 @@ final class UnusedSuppression {
       Predicate<String> lacksLibraries,
       StaleSuppressions stale) {
     return suppressions.all().stream()
-        .flatMap(
-            suppression ->
-                suppression.rules().stream()
-                    .filter(rule -> judged.containsAll(rule.rules()) && !suppressions.isUsed(rule))
-                    .filter(rule -> !lacksLibraries.test(rule.site().file()))
-                    .map(
-                        rule ->
-                            problem(rule)
-                                .withSeverity(
-                                    stale.isCertain(rule, suppression.scope())
-                                        ? Severity.WARNING
-                                        : Severity.INFO)))
+        .flatMap(suppression ->
+            suppression.rules().stream()
+                .filter(rule -> judged.containsAll(rule.rules()) && !suppressions.isUsed(rule))
+                .filter(rule -> !lacksLibraries.test(rule.site().file()))
+                .map(rule ->
+                    problem(rule)
+                        .withSeverity(
+                            stale.isCertain(rule, suppression.scope())
+                                ? Severity.WARNING
+                                : Severity.INFO)))
         .toList();
   }
 

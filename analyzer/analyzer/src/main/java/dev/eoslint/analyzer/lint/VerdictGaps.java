@@ -65,15 +65,10 @@ final class VerdictGaps {
   /** Returns the gaps in order, each with the pipelines that it leaves open. */
   List<CoverageGap> all() {
     return origins.entrySet().stream()
-        .map(
-            each ->
-                each.getKey()
-                    .withPipelines(
-                        each.getValue().stream()
-                            .map(Origin::pipeline)
-                            .distinct()
-                            .sorted()
-                            .toList()))
+        .map(each ->
+            each.getKey()
+                .withPipelines(
+                    each.getValue().stream().map(Origin::pipeline).distinct().sorted().toList()))
         .toList();
   }
 

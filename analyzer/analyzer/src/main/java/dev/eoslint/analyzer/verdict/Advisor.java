@@ -34,14 +34,13 @@ final class Advisor {
                   + " the offsets after the processing gives the same guarantee at a lower cost."));
     }
     return flow.transactionPerRecord().stream()
-        .map(
-            begin ->
-                new CostAdvice(
-                    "transaction-per-record",
-                    begin,
-                    "Each record has a transaction of its own, which costs several round trips and"
-                        + " a marker in each partition. One transaction for each poll, or a batch"
-                        + " listener, has a higher throughput, but a failure then repeats the whole poll."))
+        .map(begin ->
+            new CostAdvice(
+                "transaction-per-record",
+                begin,
+                "Each record has a transaction of its own, which costs several round trips and"
+                    + " a marker in each partition. One transaction for each poll, or a batch"
+                    + " listener, has a higher throughput, but a failure then repeats the whole poll."))
         .toList();
   }
 }

@@ -70,9 +70,8 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
   /** Returns what bears on everything that the flow does with its records. */
   Grounds ofInput() {
     return flow.consumer()
-        .map(
-            consumer ->
-                group(consumer).and(transactionalInput(consumer)).and(interceptors(consumer)))
+        .map(consumer ->
+            group(consumer).and(transactionalInput(consumer)).and(interceptors(consumer)))
         .orElse(Grounds.NONE);
   }
 
@@ -81,11 +80,10 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     return Grounds.all(
         SettingResolver.possible(client, "interceptor.classes")
             .filter(setting -> setting.value().text().filter(String::isBlank).isEmpty())
-            .map(
-                setting ->
-                    Grounds.assumed(
-                        setting.site(),
-                        "These interceptors have no effects, and neither drop nor reroute a record.")));
+            .map(setting ->
+                Grounds.assumed(
+                    setting.site(),
+                    "These interceptors have no effects, and neither drop nor reroute a record.")));
   }
 
   private static Grounds group(Consumer consumer) {
@@ -105,14 +103,13 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     return Grounds.all(
         SettingResolver.possible(consumer, "group.id")
             .filter(group -> group.value().hasPart(Value.Random.class))
-            .map(
-                group ->
-                    Grounds.open(
-                            Doubt.LOSS_AND_DUPLICATE,
-                            group.site(),
-                            "The group id is new at each start, so no committed offset is used again.",
-                            "If a restart must go on where the last run stopped, use a stable group.id.")
-                        .reportedBy("group-id-missing")));
+            .map(group ->
+                Grounds.open(
+                        Doubt.LOSS_AND_DUPLICATE,
+                        group.site(),
+                        "The group id is new at each start, so no committed offset is used again.",
+                        "If a restart must go on where the last run stopped, use a stable group.id.")
+                    .reportedBy("group-id-missing")));
   }
 
   private Grounds transactionalInput(Consumer consumer) {
@@ -196,9 +193,8 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     String exceptions =
         Topics.of(output.topic())
             .filter(Topic::resolved)
-            .flatMap(
-                topic ->
-                    surroundings.application().peers().readingUncommitted(topic.name(), servers))
+            .flatMap(topic ->
+                surroundings.application().peers().readingUncommitted(topic.name(), servers))
             .map(read -> " '%s' does not, on '%s'.".formatted(read.service(), read.what().topic()))
             .distinct()
             .collect(Collectors.joining());
@@ -239,17 +235,15 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
   private Grounds positions() {
     return flow.consumer()
         .filter(consumer -> consumer.keepsPositions() && flow.origin().kind() != Flow.Kind.JOB)
-        .map(
-            consumer ->
-                flow.origin().kind() == Flow.Kind.LOOP
-                    ? Grounds.assumed(
-                        consumer.creation(),
-                        "Each seek of this consumer goes to its committed offset.")
-                    : Grounds.open(
-                        Doubt.DUPLICATE,
-                        flow.entry(),
-                        "The listener chooses its own partitions or positions.",
-                        "Review that no partition has two readers, and that a restart begins at the committed offsets."))
+        .map(consumer ->
+            flow.origin().kind() == Flow.Kind.LOOP
+                ? Grounds.assumed(
+                    consumer.creation(), "Each seek of this consumer goes to its committed offset.")
+                : Grounds.open(
+                    Doubt.DUPLICATE,
+                    flow.entry(),
+                    "The listener chooses its own partitions or positions.",
+                    "Review that no partition has two readers, and that a restart begins at the committed offsets."))
         .orElse(Grounds.NONE);
   }
 
@@ -280,14 +274,13 @@ record ClientEvidence(Flow flow, Surroundings surroundings) {
     return Grounds.all(
         Stream.of(acks, idempotence)
             .filter(setting -> setting.is("0", "1", "false"))
-            .map(
-                setting ->
-                    Grounds.open(
-                            Doubt.LOSS_AND_DUPLICATE,
-                            setting.site(),
-                            "A transactional producer rejects this setting.",
-                            "Remove it.")
-                        .reportedBy("transactional-producer-config-conflict")));
+            .map(setting ->
+                Grounds.open(
+                        Doubt.LOSS_AND_DUPLICATE,
+                        setting.site(),
+                        "A transactional producer rejects this setting.",
+                        "Remove it.")
+                    .reportedBy("transactional-producer-config-conflict")));
   }
 
   private Grounds cluster(Producer producer) {

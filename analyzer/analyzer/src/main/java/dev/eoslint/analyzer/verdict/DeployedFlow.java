@@ -32,16 +32,14 @@ record DeployedFlow(Flow flow, String environment, Surroundings surroundings) {
   Stream<DeployedSetting> settings(UnaryOperator<String> mask) {
     Stream<DeployedSetting> ofConsumer =
         flow.consumer().stream()
-            .flatMap(
-                consumer ->
-                    Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
-                        .flatMap(setting -> ofConsumer(consumer, setting, mask)));
+            .flatMap(consumer ->
+                Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
+                    .flatMap(setting -> ofConsumer(consumer, setting, mask)));
     Stream<DeployedSetting> ids =
         flow.outputs().stream()
             .flatMap(output -> output.producer().stream())
-            .flatMap(
-                producer ->
-                    producer.identities().stream().map(identity -> ofId(producer, identity, mask)));
+            .flatMap(producer ->
+                producer.identities().stream().map(identity -> ofId(producer, identity, mask)));
     return Stream.concat(ofConsumer, ids);
   }
 
@@ -52,19 +50,18 @@ record DeployedFlow(Flow flow, String environment, Surroundings surroundings) {
     return new SettingResolver(surroundings.application())
         .candidates(consumer, setting.key()).stream()
             .filter(each -> seen.add(List.of(each.site(), each.value())))
-            .map(
-                each ->
-                    new DeployedSetting(
-                        environment,
-                        setting,
-                        each.config().profile(),
-                        each.value().map(text -> shown(text, mask)),
-                        Optional.empty(),
-                        each.certainty(),
-                        each.setting()
-                            .flatMap(set -> set.value().innermostOrigin())
-                            .orElse(each.site()),
-                        each.setting().isEmpty()));
+            .map(each ->
+                new DeployedSetting(
+                    environment,
+                    setting,
+                    each.config().profile(),
+                    each.value().map(text -> shown(text, mask)),
+                    Optional.empty(),
+                    each.certainty(),
+                    each.setting()
+                        .flatMap(set -> set.value().innermostOrigin())
+                        .orElse(each.site()),
+                    each.setting().isEmpty()));
   }
 
   private DeployedSetting ofId(
@@ -74,10 +71,8 @@ record DeployedFlow(Flow flow, String environment, Surroundings surroundings) {
     Certainty ifKnown = id.variables().isEmpty() ? Certainty.PROVEN : Certainty.ASSUMED;
     Optional<String> profile =
         producer.configs().stream()
-            .filter(
-                config ->
-                    config.settings().stream()
-                        .anyMatch(each -> each.site().equals(identity.site())))
+            .filter(config ->
+                config.settings().stream().anyMatch(each -> each.site().equals(identity.site())))
             .findFirst()
             .flatMap(ClientConfig::profile);
     return new DeployedSetting(

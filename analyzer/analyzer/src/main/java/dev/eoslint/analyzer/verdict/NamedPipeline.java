@@ -57,17 +57,16 @@ public record NamedPipeline(String id, List<Flow> flows) {
       }
     }
     Map<String, NamedPipeline> byId = new TreeMap<>();
-    byName.forEach(
-        (base, group) -> {
-          for (List<Flow> same : group) {
-            String id = mask.apply(base + suffix(same.get(0), group));
-            String unique = id;
-            for (int number = 2; byId.containsKey(unique); number++) {
-              unique = id + "#" + number;
-            }
-            byId.put(unique, new NamedPipeline(unique, same));
-          }
-        });
+    byName.forEach((base, group) -> {
+      for (List<Flow> same : group) {
+        String id = mask.apply(base + suffix(same.get(0), group));
+        String unique = id;
+        for (int number = 2; byId.containsKey(unique); number++) {
+          unique = id + "#" + number;
+        }
+        byId.put(unique, new NamedPipeline(unique, same));
+      }
+    });
     return byId.values().stream()
         .filter(it -> !it.flows().stream().allMatch(NamedPipeline::isUnusedSource))
         .toList();

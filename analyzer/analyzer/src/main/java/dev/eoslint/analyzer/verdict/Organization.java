@@ -77,25 +77,23 @@ public final class Organization {
         pipeline.site(),
         pipeline.inputs().stream().map(topic -> placed(topic, services)).toList(),
         pipeline.outputs().stream()
-            .map(
-                it ->
-                    new OutputVerdict(
-                        prefix + it.id(),
-                        placed(it.topic(), services),
-                        it.sites(),
-                        mechanism.apply(it.mechanism()),
-                        verdict.apply(it.verdict())))
+            .map(it ->
+                new OutputVerdict(
+                    prefix + it.id(),
+                    placed(it.topic(), services),
+                    it.sites(),
+                    mechanism.apply(it.mechanism()),
+                    verdict.apply(it.verdict())))
             .toList(),
         pipeline.effects().stream()
-            .map(
-                it ->
-                    new EffectVerdict(
-                        prefix + it.id(),
-                        it.call(),
-                        it.kind(),
-                        it.sites(),
-                        mechanism.apply(it.mechanism()),
-                        verdict.apply(it.verdict())))
+            .map(it ->
+                new EffectVerdict(
+                    prefix + it.id(),
+                    it.call(),
+                    it.kind(),
+                    it.sites(),
+                    mechanism.apply(it.mechanism()),
+                    verdict.apply(it.verdict())))
             .toList(),
         verdict.apply(pipeline.verdict()),
         List.of(),
@@ -110,30 +108,27 @@ public final class Organization {
     return Grounds.all(
         services.stream()
             .flatMap(service -> service.reads().stream())
-            .filter(
-                read ->
-                    read.isolation() == Service.Isolation.READ_UNCOMMITTED
-                        && read.naming() != Service.Naming.OPEN)
+            .filter(read ->
+                read.isolation() == Service.Isolation.READ_UNCOMMITTED
+                    && read.naming() != Service.Naming.OPEN)
             .filter(
                 read -> read.pipelines().contains(pipeline.id()) && isWrittenInTransactions(read))
-            .map(
-                read ->
-                    Grounds.broken(
-                        Grounds.Harm.DUPLICATE,
-                        read.site(),
-                        "'%s' is written in transactions, and read_uncommitted delivers the aborted attempts too."
-                            .formatted(read.topic()))));
+            .map(read ->
+                Grounds.broken(
+                    Grounds.Harm.DUPLICATE,
+                    read.site(),
+                    "'%s' is written in transactions, and read_uncommitted delivers the aborted attempts too."
+                        .formatted(read.topic()))));
   }
 
   private boolean isWrittenInTransactions(Service.Read read) {
     return peers.writingInTransactions(read.topic(), read.servers()).findAny().isPresent()
         || own.stream()
             .flatMap(service -> service.writes().stream())
-            .anyMatch(
-                write ->
-                    write.transactional()
-                        && write.topic().equals(read.topic())
-                        && !write.servers().differFrom(read.servers()));
+            .anyMatch(write ->
+                write.transactional()
+                    && write.topic().equals(read.topic())
+                    && !write.servers().differFrom(read.servers()));
   }
 
   /** A topic on another cluster gets another name, so that no route leads from here to it. */

@@ -147,11 +147,10 @@ public final class ServiceSurvey {
 
   private boolean isSentInScope(Flow.Output output) {
     return application.transactions().stream()
-        .filter(
-            scope ->
-                scope.producer().isEmpty()
-                    || output.producer().isEmpty()
-                    || scope.producer().equals(output.producer()))
+        .filter(scope ->
+            scope.producer().isEmpty()
+                || output.producer().isEmpty()
+                || scope.producer().equals(output.producer()))
         .flatMap(scope -> scope.sends().stream())
         .anyMatch(
             send -> send.site().equals(output.site()) && send.topic().sameMeaning(output.topic()));
@@ -217,9 +216,8 @@ public final class ServiceSurvey {
       List<String> ids =
           pipelines.stream()
               .filter(each -> each.first().module().equals(consumer.module()))
-              .filter(
-                  each ->
-                      each.first().inputs().stream().flatMap(this::names).anyMatch(name::equals))
+              .filter(each ->
+                  each.first().inputs().stream().flatMap(this::names).anyMatch(name::equals))
               .map(NamedPipeline::id)
               .distinct()
               .toList();
@@ -287,11 +285,10 @@ public final class ServiceSurvey {
   /** Anything but plain addresses could hold a credential. */
   private Servers servers(Optional<Client> client) {
     return client
-        .filter(
-            each ->
-                SettingResolver.possible(each, "bootstrap.servers")
-                    .map(setting -> setting.value().display())
-                    .allMatch(text -> mask.apply(text).equals(text)))
+        .filter(each ->
+            SettingResolver.possible(each, "bootstrap.servers")
+                .map(setting -> setting.value().display())
+                .allMatch(text -> mask.apply(text).equals(text)))
         .map(Servers::of)
         .filter(servers -> servers.addresses().stream().allMatch(ADDRESS.asMatchPredicate()))
         .orElse(Servers.UNKNOWN);

@@ -105,17 +105,16 @@ final class Surroundings {
     Stream<Grounds> inModule =
         hiddenFiles.stream()
             .filter(gap -> isSourceOf(flow.module(), gap.site().file()) || reaches(flow, gap))
-            .map(
-                gap ->
-                    wiredByFramework || reaches(flow, gap)
-                        ? Grounds.repeating(
-                            gap,
-                            "'%s' was not analyzed and can change this pipeline."
-                                .formatted(gap.site().file()))
-                        : Grounds.assumed(
-                            gap.site(),
-                            "'%s', which was not analyzed, does not change this pipeline."
-                                .formatted(gap.site().file())));
+            .map(gap ->
+                wiredByFramework || reaches(flow, gap)
+                    ? Grounds.repeating(
+                        gap,
+                        "'%s' was not analyzed and can change this pipeline."
+                            .formatted(gap.site().file()))
+                    : Grounds.assumed(
+                        gap.site(),
+                        "'%s', which was not analyzed, does not change this pipeline."
+                            .formatted(gap.site().file())));
     return Grounds.all(Stream.concat(atEntry, inModule));
   }
 

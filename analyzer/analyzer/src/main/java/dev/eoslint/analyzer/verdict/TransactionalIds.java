@@ -139,22 +139,20 @@ final class TransactionalIds {
   /** Each main method of a module submits a job of its own, whose tasks share its prefix. */
   private boolean hasCopies(Producer producer) {
     return byCreation.getOrDefault(producer.creation(), List.of(producer)).stream()
-        .anyMatch(
-            seen ->
-                seen.module().equals(producer.module())
-                    && seen.identities().equals(producer.identities())
-                    && (seen.copies() instanceof Copies.Several
-                        || (seen.framework().takesCheckpoints() && seen.programs().size() > 1)));
+        .anyMatch(seen ->
+            seen.module().equals(producer.module())
+                && seen.identities().equals(producer.identities())
+                && (seen.copies() instanceof Copies.Several
+                    || (seen.framework().takesCheckpoints() && seen.programs().size() > 1)));
   }
 
   /** Programs with their own main methods in one module are taken to be alternatives. */
   private boolean isUsedByOthers(Producer producer, TransactionalIdentity identity) {
     return byId.getOrDefault(identity.value().display(), List.of()).stream()
-        .anyMatch(
-            other ->
-                other.module().equals(producer.module())
-                    ? runTogether(producer, other) && isAnother(producer, other)
-                    : identity.value().text().isPresent());
+        .anyMatch(other ->
+            other.module().equals(producer.module())
+                ? runTogether(producer, other) && isAnother(producer, other)
+                : identity.value().text().isPresent());
   }
 
   private static boolean isAnother(Producer one, Producer other) {

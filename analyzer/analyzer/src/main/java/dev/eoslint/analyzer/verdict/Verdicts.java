@@ -40,21 +40,17 @@ public final class Verdicts {
             flowsById.computeIfAbsent(pipeline.id(), first -> new ArrayList<>());
         pipeline
             .flows()
-            .forEach(
-                flow ->
-                    known.add(
-                        new DeployedFlow(
-                            flow,
-                            model.environments().getOrDefault(flow.module(), ""),
-                            surroundings)));
+            .forEach(flow ->
+                known.add(
+                    new DeployedFlow(
+                        flow, model.environments().getOrDefault(flow.module(), ""), surroundings)));
       }
     }
     this.pipelines =
         flowsById.entrySet().stream()
-            .map(
-                each ->
-                    new NamedPipeline(
-                        each.getKey(), each.getValue().stream().map(DeployedFlow::flow).toList()))
+            .map(each ->
+                new NamedPipeline(
+                    each.getKey(), each.getValue().stream().map(DeployedFlow::flow).toList()))
             .toList();
     this.folder = folder;
     this.mask = mask;

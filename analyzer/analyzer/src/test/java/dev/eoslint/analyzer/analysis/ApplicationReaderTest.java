@@ -240,11 +240,10 @@ final class ApplicationReaderTest {
     assertThat(topics(read)).containsExactly("orders");
     assertThat(read.gaps())
         .singleElement()
-        .satisfies(
-            gap -> {
-              assertThat(gap.kind()).isEqualTo(CoverageGap.Kind.BUDGET_EXHAUSTED);
-              assertThat(gap.reason()).contains("'Ballast.run'");
-            });
+        .satisfies(gap -> {
+          assertThat(gap.kind()).isEqualTo(CoverageGap.Kind.BUDGET_EXHAUSTED);
+          assertThat(gap.reason()).contains("'Ballast.run'");
+        });
   }
 
   @Test

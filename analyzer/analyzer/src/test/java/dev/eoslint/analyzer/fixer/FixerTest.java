@@ -49,15 +49,14 @@ final class FixerTest {
     public List<Problem> judge(KafkaApplication application) {
       return application.producers().stream()
           .filter(producer -> !value(producer, "acks").equals("all"))
-          .map(
-              producer ->
-                  Problem.at(producer.creation(), "Weak.")
-                      .withIntent(
-                          FixIntent.set(
-                              producer,
-                              producer.configs().get(0),
-                              "acks",
-                              value(producer, "client.id"))))
+          .map(producer ->
+              Problem.at(producer.creation(), "Weak.")
+                  .withIntent(
+                      FixIntent.set(
+                          producer,
+                          producer.configs().get(0),
+                          "acks",
+                          value(producer, "client.id"))))
           .toList();
     }
   }
@@ -74,9 +73,8 @@ final class FixerTest {
     @Override
     public List<Problem> judge(KafkaApplication application) {
       return application.producers().stream()
-          .filter(
-              producer ->
-                  value(producer, "acks").equals("all") && value(producer, "retries").equals("0"))
+          .filter(producer ->
+              value(producer, "acks").equals("all") && value(producer, "retries").equals("0"))
           .map(producer -> Problem.at(producer.creation(), "Other."))
           .toList();
     }

@@ -249,10 +249,9 @@ final class LinterTest {
 
   @Test
   void refusesRulesWithoutDescription() {
-    assertThatThrownBy(
-            () ->
-                new Linter(
-                    new RuleSet(List.of(new FirstRule(List::of)), List.of(), Set.of("first-rule"))))
+    assertThatThrownBy(() ->
+            new Linter(
+                new RuleSet(List.of(new FirstRule(List::of)), List.of(), Set.of("first-rule"))))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("first-rule");
   }

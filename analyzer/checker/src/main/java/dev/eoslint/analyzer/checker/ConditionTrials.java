@@ -34,18 +34,16 @@ record ConditionTrials(ScenarioRunner runner, BooleanSupplier withinBudget) {
         Stream.concat(
                 run.doubts().entrySet().stream()
                     .filter(doubt -> !doubt.getValue().onlyHidesHarm())
-                    .filter(
-                        doubt ->
-                            doubt.getValue() != Run.Doubt.UNKNOWN_OFFSETS
-                                || !skipsWhateverIsCommitted(harm))
+                    .filter(doubt ->
+                        doubt.getValue() != Run.Doubt.UNKNOWN_OFFSETS
+                            || !skipsWhateverIsCommitted(harm))
                     .map(Map.Entry::getKey),
                 harm.history().events().stream()
-                    .filter(
-                        event ->
-                            harm.blame().cause().loses()
-                                && !isRelayed(harm, scenario)
-                                && event.detail() == RunEvent.Detail.GUESSED
-                                && event.concerns(harm.record()))
+                    .filter(event ->
+                        harm.blame().cause().loses()
+                            && !isRelayed(harm, scenario)
+                            && event.detail() == RunEvent.Detail.GUESSED
+                            && event.concerns(harm.record()))
                     .map(RunEvent::site))
             .findFirst();
 
@@ -57,15 +55,13 @@ record ConditionTrials(ScenarioRunner runner, BooleanSupplier withinBudget) {
     }
     return unknown
         .or(() -> run.keptFailure().filter(site -> harm.blame().cause() == Cause.SWALLOWED))
-        .or(
-            () ->
-                run.choices().stream()
-                    .filter(
-                        choice ->
-                            isUncertain(choice, harm, scenario)
-                                && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
-                    .map(Choice::site)
-                    .findFirst());
+        .or(() ->
+            run.choices().stream()
+                .filter(choice ->
+                    isUncertain(choice, harm, scenario)
+                        && avoidsAgainst(choice, harm, scenario, new HashSet<>()))
+                .map(Choice::site)
+                .findFirst());
   }
 
   /** Only a seek could make the position after an abort depend on the committed offsets. */
@@ -133,11 +129,10 @@ record ConditionTrials(ScenarioRunner runner, BooleanSupplier withinBudget) {
     return runner.run(runner.alone(scenario.route())).events().stream()
         .filter(History.is(RunEvent.Kind.DONE))
         .map(RunEvent::step)
-        .filter(
-            step ->
-                step != null
-                    && step.action() instanceof Step.Access access
-                    && access.repetition() != Step.Repetition.READS)
+        .filter(step ->
+            step != null
+                && step.action() instanceof Step.Access access
+                && access.repetition() != Step.Repetition.READS)
         .reduce((earlier, later) -> later)
         .filter(last -> last.site().equals(harm.blame().other()))
         .isPresent();
@@ -174,15 +169,12 @@ record ConditionTrials(ScenarioRunner runner, BooleanSupplier withinBudget) {
     return !fatal
         && runner.expect(other.route()).counts().containsKey(harm.step())
         && other.faults().stream()
-            .allMatch(
-                fault ->
-                    run.struck().contains(fault)
-                        || (fault.step() != null && fault.step().action() instanceof Step.Client))
+            .allMatch(fault ->
+                run.struck().contains(fault)
+                    || (fault.step() != null && fault.step().action() instanceof Step.Client))
         && !runner
             .harms(other)
-            .any(
-                same ->
-                    same.step().equals(harm.step())
-                        && same.blame().cause() == harm.blame().cause());
+            .any(same ->
+                same.step().equals(harm.step()) && same.blame().cause() == harm.blame().cause());
   }
 }

@@ -264,9 +264,8 @@ final class CounterexampleEvents {
   private boolean needsCrash(int crash, History wholeRun) {
     Predicate<RunEvent> saves =
         is(Kind.DONE, record)
-            .and(
-                done ->
-                    harm.step().equals(done.step()) || has(is(Kind.STARTED).and(at(done.site()))))
+            .and(done ->
+                harm.step().equals(done.step()) || has(is(Kind.STARTED).and(at(done.site()))))
             .or(is(Kind.SET_ASIDE, record));
     return wholeRun.first(crash, wholeRun.events().size(), saves) >= 0
         || (UNFINISHED.contains(harm.blame().cause()) && !has(is(Kind.FAILED, record)));
@@ -318,11 +317,10 @@ final class CounterexampleEvents {
 
   /** A crash repeats the step by itself. A failure counts only if the code reacts to it. */
   private void dropNeedlessFaults(int first) {
-    picked.removeIf(
-        index ->
-            history.at(index).kind() == Kind.FAILED
-                && !history.at(index).concerns(record)
-                && history.first(index, first, is(Kind.CAUGHT)) < 0);
+    picked.removeIf(index ->
+        history.at(index).kind() == Kind.FAILED
+            && !history.at(index).concerns(record)
+            && history.first(index, first, is(Kind.CAUGHT)) < 0);
   }
 
   /** Picks the crash, or the end of a process that has stopped by itself. */

@@ -40,9 +40,8 @@ record Expectation(
       Run run = runner.apply(load.settlingAs(load));
       runs.add(run);
       run.choices().stream()
-          .filter(
-              choice ->
-                  choice.kind() == Choice.Kind.LOAD && !load.choices().containsKey(choice.symbol()))
+          .filter(choice ->
+              choice.kind() == Choice.Kind.LOAD && !load.choices().containsKey(choice.symbol()))
           .map(load::against)
           .filter(other -> !routes.contains(other))
           .limit(MOST_LOADS - routes.size())

@@ -122,11 +122,10 @@ final class Guards {
     again.stream()
         .filter(History.is(RunEvent.Kind.FOUND).or(History.is(RunEvent.Kind.SOUGHT)))
         .findFirst()
-        .ifPresent(
-            check ->
-                History.counts(first.events(), 1).keySet().stream()
-                    .filter(step -> !repeated.contains(step))
-                    .forEach(step -> found.put(step, guardOf(step, check, again, first))));
+        .ifPresent(check ->
+            History.counts(first.events(), 1).keySet().stream()
+                .filter(step -> !repeated.contains(step))
+                .forEach(step -> found.put(step, guardOf(step, check, again, first))));
     return found;
   }
 

@@ -121,21 +121,17 @@ final class HarmPatterns {
     }
     Optional<Step> claim =
         expected.counts().keySet().stream()
-            .filter(
-                step ->
-                    step.action() instanceof Step.Access access
-                        && access.check() != null
-                        && access.check().claims())
+            .filter(step ->
+                step.action() instanceof Step.Access access
+                    && access.check() != null
+                    && access.check().claims())
             .findFirst()
-            .filter(
-                check ->
-                    expected.counts().keySet().stream()
-                        .allMatch(
-                            step ->
-                                step.equals(check)
-                                    || history.first(
-                                            redelivery, size, History.is(Kind.DONE, record, step))
-                                        >= 0));
+            .filter(check ->
+                expected.counts().keySet().stream()
+                    .allMatch(step ->
+                        step.equals(check)
+                            || history.first(redelivery, size, History.is(Kind.DONE, record, step))
+                                >= 0));
     int found = history.first(redelivery, size, History.is(Kind.FOUND));
     // If an earlier lookup has found something, the further work may be due to that.
     if (claim.isEmpty() || (found >= 0 && !claim.get().equals(history.at(found).step()))) {

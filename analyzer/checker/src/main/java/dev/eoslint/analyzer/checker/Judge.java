@@ -79,11 +79,9 @@ final class Judge {
     // A check that lets the first delivery through on any route is not the wrong way round.
     violations
         .values()
-        .removeIf(
-            each ->
-                each.cause() == Cause.INVERTED_CHECK
-                    && routes.stream()
-                        .anyMatch(route -> guards.skipsWorkAfter(each.site(), route)));
+        .removeIf(each ->
+            each.cause() == Cause.INVERTED_CHECK
+                && routes.stream().anyMatch(route -> guards.skipsWorkAfter(each.site(), route)));
     SecondRuns retried = new SecondRuns(runner, routes, reached);
     retried.violations().forEach(this::addUnlessKnown);
     return new Result(
@@ -127,9 +125,8 @@ final class Judge {
 
   private Stream<Violation> skipsOf(Step send) {
     return violations.values().stream()
-        .filter(
-            each ->
-                each.cause() == Cause.MARKED_EARLY && each.isOfSend() && each.step().equals(send));
+        .filter(each ->
+            each.cause() == Cause.MARKED_EARLY && each.isOfSend() && each.step().equals(send));
   }
 
   boolean withinBudget() {
@@ -307,11 +304,10 @@ final class Judge {
     Expectation expected = runner.expect(scenario.route());
     boolean conclusive = faultless.passed() != 0 && !expected.rejects();
     run.reached().stream()
-        .filter(
-            step ->
-                !runner.isBatchListener()
-                    || expected.counts().containsKey(step)
-                    || !faultless.reached().contains(step))
+        .filter(step ->
+            !runner.isBatchListener()
+                || expected.counts().containsKey(step)
+                || !faultless.reached().contains(step))
         .filter(step -> conclusive)
         .forEach(examined::add);
     scenario.faults().stream()
@@ -411,11 +407,10 @@ final class Judge {
     return !scenario.faults().isEmpty()
         && runner
             .harms(scenario.withoutFaults())
-            .any(
-                same ->
-                    same.step().equals(harm.step())
-                        && same.blame().cause() == harm.blame().cause()
-                        && same.blame().site().equals(harm.blame().site()));
+            .any(same ->
+                same.step().equals(harm.step())
+                    && same.blame().cause() == harm.blame().cause()
+                    && same.blame().site().equals(harm.blame().site()));
   }
 
   /**
@@ -461,10 +456,9 @@ final class Judge {
         && others.size() < scenario.faults().size()
         && runner
             .harms(others.stream().reduce(scenario.withoutFaults(), Scenario::with, (a, b) -> b))
-            .any(
-                same ->
-                    same.record() == harm.record()
-                        && same.step().equals(harm.step())
-                        && same.blame().cause().skips());
+            .any(same ->
+                same.record() == harm.record()
+                    && same.step().equals(harm.step())
+                    && same.blame().cause().skips());
   }
 }

@@ -96,22 +96,20 @@ enum Likeness {
 
   private static boolean hasOtherConstant(Output first, Output again) {
     return first.constants().entrySet().stream()
-        .anyMatch(
-            field ->
-                !again
-                    .constants()
-                    .getOrDefault(field.getKey(), field.getValue())
-                    .equals(field.getValue()));
+        .anyMatch(field ->
+            !again
+                .constants()
+                .getOrDefault(field.getKey(), field.getValue())
+                .equals(field.getValue()));
   }
 
   /** Returns whether the first run sends what a column held before it was overwritten. */
   private static boolean tellsEarlierValue(Output first, Output again, Durable stored) {
     return first.ingredients().stream()
-        .anyMatch(
-            each ->
-                each instanceof Ingredient.Column column
-                    && !again.ingredients().contains(column)
-                    && StoredColumns.hasSet(column.store(), column.name(), stored));
+        .anyMatch(each ->
+            each instanceof Ingredient.Column column
+                && !again.ingredients().contains(column)
+                && StoredColumns.hasSet(column.store(), column.name(), stored));
   }
 
   /** Returns whether the retry's payload shows a constant that has no part in the first one. */

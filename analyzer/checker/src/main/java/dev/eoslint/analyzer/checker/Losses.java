@@ -67,11 +67,10 @@ final class Losses {
     Optional<Step> instead = sentAfterFailure(record, expected, counts, history);
     return missing.stream()
         .filter(step -> !isKept(step, extra, history) && !isSetUp(step, record, expected, history))
-        .map(
-            step ->
-                instead
-                    .filter(any -> ENDED_FAILURES.contains(causeOf(step, record, history)))
-                    .orElse(step))
+        .map(step ->
+            instead
+                .filter(any -> ENDED_FAILURES.contains(causeOf(step, record, history)))
+                .orElse(step))
         .distinct()
         .toList();
   }
@@ -203,22 +202,20 @@ final class Losses {
    */
   private boolean isKept(Step missing, List<RunEvent> extra, History history) {
     return extra.stream()
-        .anyMatch(
-            event ->
-                event.kind() == Kind.SET_ASIDE
-                    || (event.step() != null && replaces(event.step(), missing, event, history)));
+        .anyMatch(event ->
+            event.kind() == Kind.SET_ASIDE
+                || (event.step() != null && replaces(event.step(), missing, event, history)));
   }
 
   /** Returns what has been done with the record that a run without faults does not do. */
   private static List<RunEvent> extraWork(int record, Expectation expected, History history) {
     return history.events().stream()
-        .filter(
-            event ->
-                event.concerns(record)
-                    && (event.kind() == Kind.SET_ASIDE
-                        || (event.kind() == Kind.DONE
-                            && event.step() != null
-                            && !expected.counts().containsKey(event.step()))))
+        .filter(event ->
+            event.concerns(record)
+                && (event.kind() == Kind.SET_ASIDE
+                    || (event.kind() == Kind.DONE
+                        && event.step() != null
+                        && !expected.counts().containsKey(event.step()))))
         .toList();
   }
 
@@ -229,10 +226,9 @@ final class Losses {
         .filter(event -> event.kind() == Kind.DONE && step.equals(event.step()))
         .map(RunEvent::other)
         .filter(Objects::nonNull)
-        .filter(
-            start ->
-                events.stream()
-                    .anyMatch(event -> event.kind() == Kind.SPAWNED && event.site().equals(start)))
+        .filter(start ->
+            events.stream()
+                .anyMatch(event -> event.kind() == Kind.SPAWNED && event.site().equals(start)))
         .findFirst();
   }
 
@@ -247,11 +243,10 @@ final class Losses {
             0,
             size,
             History.is(Kind.FAILED, record)
-                .and(
-                    event ->
-                        event.step() != null
-                            && (event.step().action() instanceof Step.Access
-                                || event.step().action() instanceof Step.Send)));
+                .and(event ->
+                    event.step() != null
+                        && (event.step().action() instanceof Step.Access
+                            || event.step().action() instanceof Step.Send)));
     Run faultless = runner.run(runner.scenario(scenario.route()));
     if (run.answersOtherwise(faultless, record)
         && history.first(0, size, History.is(Kind.HANDLED, record)) >= 0) {
@@ -262,12 +257,11 @@ final class Losses {
                 failed,
                 history.next(failed, History.is(Kind.DELIVERED, record)),
                 History.is(Kind.DONE, record)
-                    .and(
-                        event ->
-                            event.step() != null
-                                && !releases(event.step())
-                                && event.records() == record
-                                && run.differsFrom(faultless, event.step(), record)))
+                    .and(event ->
+                        event.step() != null
+                            && !releases(event.step())
+                            && event.records() == record
+                            && run.differsFrom(faultless, event.step(), record)))
             >= 0;
   }
 
@@ -305,10 +299,8 @@ final class Losses {
     return Objects.requireNonNull(done.step()).action() instanceof Step.Send again
         && history.first(delivered, end, History.is(Kind.FAILED)) < 0
         && runner.expect(scenario.routeOf(done.records())).counts().keySet().stream()
-            .anyMatch(
-                step ->
-                    step.action() instanceof Step.Send usual
-                        && usual.topic().equals(again.topic()));
+            .anyMatch(step ->
+                step.action() instanceof Step.Send usual && usual.topic().equals(again.topic()));
   }
 
   /**

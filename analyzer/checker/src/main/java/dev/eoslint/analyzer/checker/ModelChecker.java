@@ -139,11 +139,10 @@ public final class ModelChecker {
   private boolean hasUntriedFault(Scenario scenario, Run run) {
     return runner.isCheap()
         && run.possibleFaults().stream()
-            .anyMatch(
-                fault ->
-                    fault.isOfRead()
-                        && scenario.input().routes(fault.records())
-                        && !injected.contains(fault));
+            .anyMatch(fault ->
+                fault.isOfRead()
+                    && scenario.input().routes(fault.records())
+                    && !injected.contains(fault));
   }
 
   private boolean losesUnderLoad(Scenario scenario) {

@@ -55,14 +55,13 @@ final class Narrative {
     selected.forEach(this::describe);
     lateMark
         .filter(any -> selected.get(selected.size() - 1).kind() == Kind.DELIVERED)
-        .ifPresent(
-            mark ->
-                add(
-                    ACTION,
-                    mark.site(),
-                    "the check lets it pass, since "
-                        + names.of(mark)
-                        + " has not recorded it as done"));
+        .ifPresent(mark ->
+            add(
+                ACTION,
+                mark.site(),
+                "the check lets it pass, since "
+                    + names.of(mark)
+                    + " has not recorded it as done"));
     if (!cause.loses() && steps.stream().allMatch(step -> step.kind() == ACTION)) {
       add(ACTION, harm.step().site(), "the code makes the call again for the same record");
     }

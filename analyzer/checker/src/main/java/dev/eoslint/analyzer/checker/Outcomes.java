@@ -155,16 +155,15 @@ final class Outcomes {
   private static boolean isReleasedClaim(Step step, int count, int record, History history) {
     return writeOf(step)
         .filter(insert -> insert.change() == Step.Change.INSERT_UNIQUE)
-        .filter(
-            insert ->
-                history.events().stream()
-                        .filter(event -> event.kind() == Kind.DONE && event.records() == record)
-                        .filter(event -> event.detail() == Detail.IN_HANDLER)
-                        .flatMap(event -> writeOf(event.step()).stream())
-                        .filter(write -> write.change() == Step.Change.DELETE)
-                        .filter(delete -> delete.store().equals(insert.store()))
-                        .count()
-                    >= count - 1)
+        .filter(insert ->
+            history.events().stream()
+                    .filter(event -> event.kind() == Kind.DONE && event.records() == record)
+                    .filter(event -> event.detail() == Detail.IN_HANDLER)
+                    .flatMap(event -> writeOf(event.step()).stream())
+                    .filter(write -> write.change() == Step.Change.DELETE)
+                    .filter(delete -> delete.store().equals(insert.store()))
+                    .count()
+                >= count - 1)
         .isPresent();
   }
 
@@ -182,17 +181,14 @@ final class Outcomes {
       Expectation expected, int record, Run restart, boolean patterns, History history) {
     boolean passed = (restart.passed() & record) != 0;
     Map<Step, Integer> counts = History.counts(history.events(), record);
-    counts.forEach(
-        (step, count) -> {
-          if (count > expected.counts().getOrDefault(step, count)
-              && step.mayHarmWhenRepeated()
-              && !redelivered.contains(step)
-              && !isReleasedClaim(step, count, record, history)) {
-            add(
-                new Harm(
-                    new Diagnosis(history, step, record).ofRepetition(), step, record, history));
-          }
-        });
+    counts.forEach((step, count) -> {
+      if (count > expected.counts().getOrDefault(step, count)
+          && step.mayHarmWhenRepeated()
+          && !redelivered.contains(step)
+          && !isReleasedClaim(step, count, record, history)) {
+        add(new Harm(new Diagnosis(history, step, record).ofRepetition(), step, record, history));
+      }
+    });
     if (passed) {
       for (Step step : losses.lostSteps(record, expected, counts, history)) {
         runner.visit(history);

@@ -109,12 +109,11 @@ record Redelivery(Run first, Durable stored, Run retry) {
       ofRetry.stream()
           .filter(again -> Likeness.of(send, again, stored, first.storedTypes()) == wanted)
           .findFirst()
-          .ifPresent(
-              again -> {
-                ofFirst.remove(send);
-                ofRetry.remove(again);
-                paired.add(send);
-              });
+          .ifPresent(again -> {
+            ofFirst.remove(send);
+            ofRetry.remove(again);
+            paired.add(send);
+          });
     }
     return paired;
   }
@@ -145,11 +144,10 @@ record Redelivery(Run first, Durable stored, Run retry) {
     Set<Site> replacing =
         StoredColumns.replacingWrites(first.state(), retry.state()).collect(Collectors.toSet());
     return History.counts(retry.events(), 1).keySet().stream()
-        .filter(
-            step ->
-                step.action() instanceof Step.Access access
-                    && (replacing.contains(step.site())
-                        || (!before.contains(step) && !overwritesAgain(step, access))))
+        .filter(step ->
+            step.action() instanceof Step.Access access
+                && (replacing.contains(step.site())
+                    || (!before.contains(step) && !overwritesAgain(step, access))))
         .toList();
   }
 
@@ -174,10 +172,8 @@ record Redelivery(Run first, Durable stored, Run retry) {
 
   private boolean isWrittenByBoth(Step save) {
     return retry.state().rows().entrySet().stream()
-        .anyMatch(
-            row ->
-                row.getValue().write().equals(save.site())
-                    && holdsRow(row.getKey().store(), first));
+        .anyMatch(row ->
+            row.getValue().write().equals(save.site()) && holdsRow(row.getKey().store(), first));
   }
 
   private Divergence at(Kind kind, Step call) {

@@ -59,16 +59,13 @@ final class RetryStory {
                                 ? " never takes effect with its first content"
                                 : " never takes effect"))));
     History.counts(runs.retry().events(), 1).keySet().stream()
-        .filter(
-            step ->
-                step.action() instanceof Step.Send && !done.contains(step) && !step.equals(send))
+        .filter(step ->
+            step.action() instanceof Step.Send && !done.contains(step) && !step.equals(send))
         .findFirst()
-        .ifPresent(
-            other ->
-                steps.add(
-                    steps.size() - 1,
-                    new Counterexample.Step(
-                        ACTION, other.site(), names.of(other) + " runs instead")));
+        .ifPresent(other ->
+            steps.add(
+                steps.size() - 1,
+                new Counterexample.Step(ACTION, other.site(), names.of(other) + " runs instead")));
     return new Counterexample(steps);
   }
 }

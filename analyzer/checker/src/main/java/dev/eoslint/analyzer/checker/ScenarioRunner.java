@@ -87,9 +87,8 @@ final class ScenarioRunner {
   boolean consumes() {
     return program
         .container()
-        .filter(
-            it ->
-                it.commit() == Container.Commit.CALLER || it.commit() == Container.Commit.SCHEDULE)
+        .filter(it ->
+            it.commit() == Container.Commit.CALLER || it.commit() == Container.Commit.SCHEDULE)
         .isEmpty();
   }
 
@@ -98,12 +97,11 @@ final class ScenarioRunner {
     return consumes()
         && (program.container().filter(Container::transactional).isPresent()
             || runs.values().stream()
-                .anyMatch(
-                    run ->
-                        run.events().stream()
-                            .anyMatch(
-                                History.is(RunEvent.Kind.PASSED)
-                                    .and(History.with(RunEvent.Detail.IN_KAFKA_TRANSACTION)))));
+                .anyMatch(run ->
+                    run.events().stream()
+                        .anyMatch(
+                            History.is(RunEvent.Kind.PASSED)
+                                .and(History.with(RunEvent.Detail.IN_KAFKA_TRANSACTION)))));
   }
 
   boolean isBatchListener() {

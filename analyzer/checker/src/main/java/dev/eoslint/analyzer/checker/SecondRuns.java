@@ -101,11 +101,10 @@ final class SecondRuns {
   /** Returns whether a retry is proven to lose a send, as one that throws loses them all. */
   private static boolean proves(Map<Divergence, Boolean> result, Step send) {
     return result.entrySet().stream()
-        .anyMatch(
-            each ->
-                each.getValue()
-                    && (each.getKey().call().equals(send)
-                        || each.getKey().kind() == Divergence.Kind.THROWS));
+        .anyMatch(each ->
+            each.getValue()
+                && (each.getKey().call().equals(send)
+                    || each.getKey().kind() == Divergence.Kind.THROWS));
   }
 
   /**
@@ -151,10 +150,9 @@ final class SecondRuns {
                 History.is(RunEvent.Kind.PASSED)
                     .or(
                         History.is(RunEvent.Kind.DONE)
-                            .and(
-                                event ->
-                                    event.step() != null
-                                        && event.step().action() instanceof Step.Send)));
+                            .and(event ->
+                                event.step() != null
+                                    && event.step().action() instanceof Step.Send)));
     return run.snapshots().stream()
         .filter(snapshot -> snapshot.events() <= commit)
         .reduce((earlier, later) -> later)

@@ -76,10 +76,9 @@ final class JudgeTest {
     assertThat(result.violations())
         .singleElement()
         .returns(Cause.MARKED_LATE, Violation::cause)
-        .satisfies(
-            violation ->
-                assertThat(violation.counterexample().steps())
-                    .anyMatch(step -> step.text().endsWith("has not recorded it as done")));
+        .satisfies(violation ->
+            assertThat(violation.counterexample().steps())
+                .anyMatch(step -> step.text().endsWith("has not recorded it as done")));
   }
 
   @Test

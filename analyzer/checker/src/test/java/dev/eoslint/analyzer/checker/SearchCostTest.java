@@ -122,13 +122,12 @@ final class SearchCostTest {
     constructor.define(
         new Op.Block(
             IntStream.range(0, 2_000)
-                .<Op>mapToObj(
-                    index ->
-                        new Op.Assign(
-                            code.site(),
-                            new Op.Field(new Op.Self(), new Slot("Wide", "f" + index), null),
-                            RECORD,
-                            false))
+                .<Op>mapToObj(index ->
+                    new Op.Assign(
+                        code.site(),
+                        new Op.Field(new Op.Self(), new Slot("Wide", "f" + index), null),
+                        RECORD,
+                        false))
                 .toList()),
         List.of(),
         false,

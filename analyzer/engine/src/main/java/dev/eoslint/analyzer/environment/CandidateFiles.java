@@ -29,9 +29,8 @@ public record CandidateFiles(Map<String, ConfigMap> byPath, ConfigMap joined) {
     return config.profile().isEmpty()
             && config.settings().stream().anyMatch(setting -> keyOf(setting).isPresent())
         ? byPath.entrySet().stream()
-            .map(
-                file ->
-                    with(file.getValue(), Stages.nameOf(file.getKey(), byPath.keySet()), config))
+            .map(file ->
+                with(file.getValue(), Stages.nameOf(file.getKey(), byPath.keySet()), config))
             .toList()
         : List.of(config);
   }
@@ -42,11 +41,10 @@ public record CandidateFiles(Map<String, ConfigMap> byPath, ConfigMap joined) {
    */
   private Optional<String> keyOf(Setting setting) {
     return joined.entries().entrySet().stream()
-        .filter(
-            each ->
-                each.getValue().site().contains(setting.site())
-                    && each.getValue().conditional() == setting.conditional()
-                    && each.getValue().value().asValue().sameMeaning(setting.value()))
+        .filter(each ->
+            each.getValue().site().contains(setting.site())
+                && each.getValue().conditional() == setting.conditional()
+                && each.getValue().value().asValue().sameMeaning(setting.value()))
         .map(Map.Entry::getKey)
         .findFirst();
   }

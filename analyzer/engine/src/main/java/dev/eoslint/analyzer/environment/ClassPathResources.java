@@ -58,12 +58,11 @@ final class ClassPathResources {
   /** Returns the first resource of this name on the class path. */
   static Optional<SourceFile> named(String name, AnalysisUnit unit, ModuleFiles files) {
     return inClassPathOrder(unit, files)
-        .filter(
-            file ->
-                !file.test()
-                    && resourceName(file)
-                        .filter(FileKind.withLowerCaseExtension(name)::equals)
-                        .isPresent())
+        .filter(file ->
+            !file.test()
+                && resourceName(file)
+                    .filter(FileKind.withLowerCaseExtension(name)::equals)
+                    .isPresent())
         .findFirst();
   }
 

@@ -270,12 +270,8 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     Map<SourceFile, ConfigFile> standalone = new LinkedHashMap<>();
     moduleFiles
         .of(unit.members())
-        .filter(
-            file ->
-                file.matters()
-                    && isRelevant(file)
-                    && !file.isInLibrary()
-                    && countsWhereItLies(file))
+        .filter(file ->
+            file.matters() && isRelevant(file) && !file.isInLibrary() && countsWhereItLies(file))
         .filter(file -> !loaded.contains(file.path()) && !claimed.contains(file.path()))
         .forEach(file -> reader.read(file).ifPresent(content -> standalone.put(file, content)));
     return standalone;
@@ -287,18 +283,16 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     moduleFiles
         .of(
             unit.classPath().stream()
-                .filter(
-                    each ->
-                        isSharedLibrary()
-                            || !(unit.members().contains(each) || modules.isService(each)))
+                .filter(each ->
+                    isSharedLibrary()
+                        || !(unit.members().contains(each) || modules.isService(each)))
                 .toList())
-        .filter(
-            file ->
-                file.matters()
-                    && isRelevant(file)
-                    && !file.isInLibrary()
-                    && !loaded.contains(file.path())
-                    && project.mentions(file.name() + '"'))
+        .filter(file ->
+            file.matters()
+                && isRelevant(file)
+                && !file.isInLibrary()
+                && !loaded.contains(file.path())
+                && project.mentions(file.name() + '"'))
         .forEach(file -> reader.read(file).ifPresent(content -> named.put(file, content)));
     return named;
   }
@@ -354,10 +348,9 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return settingFiles()
         .filter(file -> file.kind() == FileKind.PROPERTIES || STRUCTURED.contains(file.kind()))
         .filter(reader.perhapsSpelling(words))
-        .filter(
-            file ->
-                file.kind() == FileKind.PROPERTIES
-                    || inKey.stream().allMatch(reader.text(file)::mentions))
+        .filter(file ->
+            file.kind() == FileKind.PROPERTIES
+                || inKey.stream().allMatch(reader.text(file)::mentions))
         .filter(spelling(last))
         .flatMap(file -> reader.read(file).stream())
         .flatMap(file -> file.documents().stream());
@@ -378,16 +371,14 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     return moduleFiles
         .of(unit.visibleIn(modules))
         .filter(file -> !deployments.isAttachedOnlyElsewhere(unit.main(), file.path()))
-        .filter(
-            file ->
-                file.kind() != FileKind.JAVA
-                    && file.kind() != FileKind.SQL
-                    && file.kind() != FileKind.LUA)
+        .filter(file ->
+            file.kind() != FileKind.JAVA
+                && file.kind() != FileKind.SQL
+                && file.kind() != FileKind.LUA)
         .filter(file -> file.kind() != FileKind.OTHER_JVM_SOURCE && !file.test())
         .filter(file -> file.kind() != FileKind.MESSAGE_SCHEMA)
-        .filter(
-            file ->
-                !(SpringEnvironment.reads(file.path()) && Environments.isDevelopment(file.name())));
+        .filter(file ->
+            !(SpringEnvironment.reads(file.path()) && Environments.isDevelopment(file.name())));
   }
 
   /** Returns the paths of the property files that the unit's code loads. */
@@ -473,11 +464,10 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
             : new Value.External(name, Optional.empty(), List.of(site));
     return deployments
         .variable(unit.main(), name)
-        .or(
-            () ->
-                deployments
-                    .variable(modules.owning(site.file()), name)
-                    .filter(value -> unit.members().contains(modules.owning(site.file()))))
+        .or(() ->
+            deployments
+                .variable(modules.owning(site.file()), name)
+                .filter(value -> unit.members().contains(modules.owning(site.file()))))
         .filter(
             deployed -> !(deployed instanceof Value.External set && set.defaultValue().isEmpty()))
         .map(deployed -> deployed.seenAt(site))

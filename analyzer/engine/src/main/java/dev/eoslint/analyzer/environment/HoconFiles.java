@@ -93,12 +93,11 @@ public final class HoconFiles {
   public HoconLayers overrides() {
     Map<List<String>, HoconSettings.Leaf> properties = new LinkedHashMap<>();
     new TreeMap<>(deployed.get())
-        .forEach(
-            (name, value) -> {
-              if (name.contains(".")) {
-                properties.put(List.of(name.split("\\.", -1)), new HoconSettings.Leaf(value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.contains(".")) {
+            properties.put(List.of(name.split("\\.", -1)), new HoconSettings.Leaf(value));
+          }
+        });
     return HoconLayers.of(new HoconSettings(properties, true));
   }
 
@@ -157,17 +156,12 @@ public final class HoconFiles {
   private List<SourceFile> named(
       String name, List<ApplicationModule> scope, Function<SourceFile, Optional<String>> nameOf) {
     return Stream.of("", ".conf", ".json", ".properties")
-        .flatMap(
-            extension ->
-                moduleFiles
-                    .of(scope)
-                    .filter(
-                        file ->
-                            !file.test()
-                                && nameOf
-                                    .apply(file)
-                                    .filter((name + extension)::equals)
-                                    .isPresent()))
+        .flatMap(extension ->
+            moduleFiles
+                .of(scope)
+                .filter(file ->
+                    !file.test()
+                        && nameOf.apply(file).filter((name + extension)::equals).isPresent()))
         .toList();
   }
 }

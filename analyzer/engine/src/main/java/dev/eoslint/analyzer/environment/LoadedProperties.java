@@ -82,21 +82,18 @@ final class LoadedProperties {
   private Map<String, ConfigFile> filesNamed(String name, String fromFile) {
     Map<String, ConfigFile> contents = new TreeMap<>();
     attached.stream()
-        .filter(
-            file ->
-                !name.startsWith(ResourceFiles.CLASS_PATH)
-                    && file.name().equals(Folders.name(name)))
+        .filter(file ->
+            !name.startsWith(ResourceFiles.CLASS_PATH) && file.name().equals(Folders.name(name)))
         .forEach(file -> contents.put(file.name(), file.content()));
     if (contents.isEmpty()) {
       names.meantBy(name, fromFile).stream()
           .filter(file -> !name.contains("*") || !Environments.isDevelopmentFile(file.path()))
-          .forEach(
-              file ->
-                  contents.put(
-                      file.path(),
-                      reader
-                          .read(file)
-                          .orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
+          .forEach(file ->
+              contents.put(
+                  file.path(),
+                  reader
+                      .read(file)
+                      .orElseGet(() -> ConfigReaders.properties().read(reader.text(file)))));
     }
     return contents;
   }
@@ -106,14 +103,12 @@ final class LoadedProperties {
         ConfigMap.empty()
             .withEach(
                 file.entries()
-                    .map(
-                        entry ->
-                            new ConfigMap.Entry(
-                                AbstractValue.of(
-                                    Placeholders.parse(entry.value(), entry.valueSite())),
-                                entry.site(),
-                                entry.key(),
-                                false))
+                    .map(entry ->
+                        new ConfigMap.Entry(
+                            AbstractValue.of(Placeholders.parse(entry.value(), entry.valueSite())),
+                            entry.site(),
+                            entry.key(),
+                            false))
                     .toList());
     return file.complete() ? map : map.incomplete();
   }

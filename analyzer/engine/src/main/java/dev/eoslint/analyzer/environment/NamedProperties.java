@@ -48,13 +48,12 @@ record NamedProperties(AnalysisUnit unit, Modules modules, ModuleFiles files, Se
             .orElse(List.of());
     List<SourceFile> exact =
         found.stream()
-            .filter(
-                file ->
-                    name.equals(
-                        isResource
-                            ? ClassPathResources.resourceName(file)
-                            : Optional.of(
-                                Folders.inside(modules.owning(file.path()).root(), file.path()))))
+            .filter(file ->
+                name.equals(
+                    isResource
+                        ? ClassPathResources.resourceName(file)
+                        : Optional.of(
+                            Folders.inside(modules.owning(file.path()).root(), file.path()))))
             .toList();
     return exact.isEmpty() ? found : exact;
   }

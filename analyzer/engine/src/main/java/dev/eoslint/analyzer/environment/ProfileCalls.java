@@ -75,10 +75,9 @@ record ProfileCalls(JavaProject project) {
   private static Stream<Expression.Call> callsIn(MethodSymbol method) {
     return method
         .find(Expression.Call.class)
-        .filter(
-            call ->
-                call.name().equals(SETTER)
-                    || (call.name().equals("profiles") && !call.arguments().isEmpty()));
+        .filter(call ->
+            call.name().equals(SETTER)
+                || (call.name().equals("profiles") && !call.arguments().isEmpty()));
   }
 
   /**
@@ -91,18 +90,15 @@ record ProfileCalls(JavaProject project) {
         && Stream.concat(
                 method
                     .find(Statement.class)
-                    .filter(
-                        each ->
-                            !(each instanceof Statement.Block
-                                || each instanceof Statement.ExpressionStatement
-                                || each instanceof Statement.LocalVariables))
+                    .filter(each ->
+                        !(each instanceof Statement.Block
+                            || each instanceof Statement.ExpressionStatement
+                            || each instanceof Statement.LocalVariables))
                     .map(Statement::site),
                 method
                     .find(Expression.class)
-                    .filter(
-                        each ->
-                            each instanceof Expression.Lambda
-                                || each instanceof Expression.Conditional)
+                    .filter(each ->
+                        each instanceof Expression.Lambda || each instanceof Expression.Conditional)
                     .map(Expression::site))
             .noneMatch(site -> site.contains(call.site()));
   }

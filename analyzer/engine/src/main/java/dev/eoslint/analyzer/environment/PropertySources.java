@@ -71,13 +71,11 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
             List.of(),
             !new StartupProperties(project).mayHaveDefaultsForKafka()
                 && OTHER_SOURCES.stream()
-                    .allMatch(
-                        word ->
-                            project.filesContaining(word).stream()
-                                .noneMatch(
-                                    file ->
-                                        mayConcernKafka(file, project)
-                                            && ADDITION.matcher(project.contentOf(file)).find())));
+                    .allMatch(word ->
+                        project.filesContaining(word).stream()
+                            .noneMatch(file ->
+                                mayConcernKafka(file, project)
+                                    && ADDITION.matcher(project.contentOf(file)).find())));
     for (SourceFile file : project.filesContaining(WORD)) {
       boolean completeBefore = all.complete();
       String text = project.contentOf(file);
@@ -143,22 +141,18 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
     Predicate<String> readable =
         name -> FileKind.PROPERTIES.isOf(name) || members.containsKey("factory");
     return Optional.ofNullable(members.get("value")).stream()
-        .flatMap(
-            value ->
-                value instanceof Expression.ArrayCreation array
-                    ? array.elements().stream()
-                    : Stream.of(value))
-        .flatMap(
-            element ->
-                element instanceof Expression.Creation nested
-                    ? names(AnnotationMembers.annotation(nested).members(), scope)
-                    : Stream.of(resourceName(element, scope))
-                        // Boot loads its own YAML files anyway, and ranks them higher.
-                        .filter(
-                            name ->
-                                name.filter(readable.negate().and(SpringEnvironment::reads))
-                                    .isEmpty())
-                        .map(name -> name.filter(readable)));
+        .flatMap(value ->
+            value instanceof Expression.ArrayCreation array
+                ? array.elements().stream()
+                : Stream.of(value))
+        .flatMap(element ->
+            element instanceof Expression.Creation nested
+                ? names(AnnotationMembers.annotation(nested).members(), scope)
+                : Stream.of(resourceName(element, scope))
+                    // Boot loads its own YAML files anyway, and ranks them higher.
+                    .filter(name ->
+                        name.filter(readable.negate().and(SpringEnvironment::reads)).isEmpty())
+                    .map(name -> name.filter(readable)));
   }
 
   private static Optional<String> resourceName(Expression location, TypeSymbol scope) {
@@ -178,20 +172,17 @@ record PropertySources(List<ConfigDocument> documents, boolean complete) {
     Map<String, String> disputed = new HashMap<>();
     other
         .values()
-        .forEach(
-            (key, value) -> {
-              String rival = values.getOrDefault(key, value);
-              if (!rival.equals(value)) {
-                disputed.put(key, Alternatives.either(value, rival));
-              }
-            });
+        .forEach((key, value) -> {
+          String rival = values.getOrDefault(key, value);
+          if (!rival.equals(value)) {
+            disputed.put(key, Alternatives.either(value, rival));
+          }
+        });
     return new PropertySources(
         Stream.concat(documents.stream(), other.documents.stream())
-            .map(
-                document ->
-                    document.map(
-                        entry ->
-                            entry.withValue(disputed.getOrDefault(entry.key(), entry.value()))))
+            .map(document ->
+                document.map(
+                    entry -> entry.withValue(disputed.getOrDefault(entry.key(), entry.value()))))
             .toList(),
         complete && other.complete);
   }

@@ -33,15 +33,12 @@ final class Spellings {
    */
   static List<Pattern> inNestedKey(List<String> words) {
     return IntStream.range(0, words.size())
-        .mapToObj(
-            index ->
-                "(?i)%s(?:%s%s)"
-                    .formatted(
-                        relaxed(words.get(index)),
-                        END_OF_KEY,
-                        index + 1 < words.size()
-                            ? "|[^a-z0-9]*+" + relaxed(words.get(index + 1))
-                            : ""))
+        .mapToObj(index ->
+            "(?i)%s(?:%s%s)"
+                .formatted(
+                    relaxed(words.get(index)),
+                    END_OF_KEY,
+                    index + 1 < words.size() ? "|[^a-z0-9]*+" + relaxed(words.get(index + 1)) : ""))
         .map(Pattern::compile)
         .toList();
   }

@@ -34,10 +34,8 @@ record StartupProperties(JavaProject project) {
         ConstantTexts.of(call.arguments().get(0), method.owner())
             .filter(
                 name -> call.scope().flatMap(Expression::lastName).equals(Optional.of("System")))
-            .ifPresent(
-                name ->
-                    all.put(
-                        name, new Value.External(name, Optional.empty(), List.of(call.site()))));
+            .ifPresent(name ->
+                all.put(name, new Value.External(name, Optional.empty(), List.of(call.site()))));
       }
     }
     return all;
@@ -47,11 +45,10 @@ record StartupProperties(JavaProject project) {
   boolean mayHaveDefaultsForKafka() {
     return project.mentions(BUILDER)
         && methodsBeside(BUILDER)
-            .flatMap(
-                method ->
-                    callsIn(method, "properties")
-                        .flatMap(call -> call.arguments().stream())
-                        .map(argument -> ConstantTexts.of(argument, method.owner())))
+            .flatMap(method ->
+                callsIn(method, "properties")
+                    .flatMap(call -> call.arguments().stream())
+                    .map(argument -> ConstantTexts.of(argument, method.owner())))
             .anyMatch(text -> text.map(known -> known.contains("kafka")).orElse(true));
   }
 

@@ -73,9 +73,8 @@ public final class VariableSearch {
   /** Returns the entry that has the {@linkplain #onlyDefinition only definition} of a property. */
   public Optional<ConfigEntry> onlyEntry(String name) {
     return onlyDefinition(name)
-        .flatMap(
-            any ->
-                entriesNear(name).filter(entry -> SpringNames.same(name, entry.key())).findFirst());
+        .flatMap(any ->
+            entriesNear(name).filter(entry -> SpringNames.same(name, entry.key())).findFirst());
   }
 
   /** Returns the entries for production that have exactly this key, under any prefix. */

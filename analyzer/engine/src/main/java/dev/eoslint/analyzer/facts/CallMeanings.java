@@ -255,10 +255,9 @@ public final class CallMeanings {
     }
     List<String> ofTable =
         accesses()
-            .filter(
-                other ->
-                    checkAt(other).map(Check::store).equals(table)
-                        || writeAt(other).map(Write::store).equals(table))
+            .filter(other ->
+                checkAt(other).map(Check::store).equals(table)
+                    || writeAt(other).map(Write::store).equals(table))
             .map(this::databaseAt)
             .filter(database -> !database.isEmpty())
             .distinct()

@@ -139,36 +139,31 @@ public final class FlowFacts {
     return guards.getOrDefault(effect.site(), Map.of()).entrySet().stream()
         .filter(each -> endsWith(each.getKey(), effect.path()))
         .findFirst()
-        .map(
-            shown ->
-                Stream.concat(
-                        effect.evidence().stream()
-                            .filter(
-                                each ->
-                                    (each.accepted() && !isRefuted(each, shown.getValue()))
-                                        || each.kind() == IdempotencyEvidence.Kind.QUEUED_DELETE
-                                        || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW),
-                        shown.getValue().stream())
-                    .distinct()
-                    .toList())
-        .filter(
-            evidence ->
-                evidence.stream()
-                    .anyMatch(
-                        each ->
-                            each.accepted()
-                                || each.kind() == IdempotencyEvidence.Kind.BLOCKED_WORK
-                                || each.kind() == IdempotencyEvidence.Kind.REFUTED_CHECK))
+        .map(shown ->
+            Stream.concat(
+                    effect.evidence().stream()
+                        .filter(each ->
+                            (each.accepted() && !isRefuted(each, shown.getValue()))
+                                || each.kind() == IdempotencyEvidence.Kind.QUEUED_DELETE
+                                || each.kind() == IdempotencyEvidence.Kind.MISSING_ROW),
+                    shown.getValue().stream())
+                .distinct()
+                .toList())
+        .filter(evidence ->
+            evidence.stream()
+                .anyMatch(each ->
+                    each.accepted()
+                        || each.kind() == IdempotencyEvidence.Kind.BLOCKED_WORK
+                        || each.kind() == IdempotencyEvidence.Kind.REFUTED_CHECK))
         .map(evidence -> Actions.copy(effect, evidence, effect.path(), fails(effect, evidence)))
         .orElse(effect);
   }
 
   private static boolean isRefuted(IdempotencyEvidence guard, Set<IdempotencyEvidence> shown) {
     return shown.stream()
-        .anyMatch(
-            each ->
-                each.kind() == IdempotencyEvidence.Kind.REFUTED_CHECK
-                    && each.site().equals(guard.site()));
+        .anyMatch(each ->
+            each.kind() == IdempotencyEvidence.Kind.REFUTED_CHECK
+                && each.site().equals(guard.site()));
   }
 
   /** The pipeline can show that a handler does not end the failure, or that a guard avoids it. */

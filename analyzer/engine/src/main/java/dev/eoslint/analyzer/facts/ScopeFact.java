@@ -259,9 +259,8 @@ public final class ScopeFact implements Frame.WatchedScope {
 
   private Stream<CollectedBatch> sentBatches() {
     return collected.entrySet().stream()
-        .filter(
-            each ->
-                each.getValue().stream().anyMatch(loop -> sendsIn(loop) && !divided.contains(loop)))
+        .filter(each ->
+            each.getValue().stream().anyMatch(loop -> sendsIn(loop) && !divided.contains(loop)))
         .map(Map.Entry::getKey);
   }
 

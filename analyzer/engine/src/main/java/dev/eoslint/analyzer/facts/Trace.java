@@ -155,14 +155,12 @@ public final class Trace {
    */
   public boolean isWrapped(Site site, Frame frame) {
     return events.stream()
-        .filter(
-            event ->
-                event.what() instanceof Event.Attached attached
-                    && attached.matters() == Event.Matters.ALWAYS)
-        .anyMatch(
-            event ->
-                event.site().contains(site)
-                    || frame.path().stream().anyMatch(step -> event.site().contains(step.site())));
+        .filter(event ->
+            event.what() instanceof Event.Attached attached
+                && attached.matters() == Event.Matters.ALWAYS)
+        .anyMatch(event ->
+            event.site().contains(site)
+                || frame.path().stream().anyMatch(step -> event.site().contains(step.site())));
   }
 
   public LibraryCalls calls() {
@@ -247,11 +245,10 @@ public final class Trace {
           .or(() -> outermost(kafkaByDefault, step.frame()).filter(it -> it.site().equals(opened)));
     }
     return outermost(kafkaByDefault, step.frame())
-        .or(
-            () ->
-                step.frame().path().stream()
-                    .flatMap(call -> Stream.ofNullable(kafkaTemplates.get(call.site())))
-                    .findFirst());
+        .or(() ->
+            step.frame().path().stream()
+                .flatMap(call -> Stream.ofNullable(kafkaTemplates.get(call.site())))
+                .findFirst());
   }
 
   /** Says that a framework calls {@code method} only after a transaction has committed. */

@@ -24,10 +24,8 @@ final class ConnectorTasks {
             .toList();
     return flows.stream()
         .filter(flow -> !is(Role.SOURCE_TASK, flow))
-        .filter(
-            flow ->
-                !is(Role.SINK_TASK, flow)
-                    || connectors.stream().noneMatch(each -> runs(each, flow)))
+        .filter(flow ->
+            !is(Role.SINK_TASK, flow) || connectors.stream().noneMatch(each -> runs(each, flow)))
         .flatMap(flow -> is(Role.CONFIGURATION, flow) ? withTasks(flow, tasks) : Stream.of(flow))
         .toList();
   }

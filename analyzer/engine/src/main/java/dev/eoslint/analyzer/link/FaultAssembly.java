@@ -41,10 +41,8 @@ record FaultAssembly(FactCollector facts, Attribution modules) {
     return fact.begin()
         .or(() -> fact.producer().flatMap(this::begin))
         .filter(begin -> !isClosedByHook(fact))
-        .map(
-            begin ->
-                new AbandonedTransaction(
-                    fact.site(), fact.means(), begin, fact.path(), fact.proof()));
+        .map(begin ->
+            new AbandonedTransaction(fact.site(), fact.means(), begin, fact.path(), fact.proof()));
   }
 
   /** Any producer of its module can be the one that comes from outside where it is closed. */
@@ -65,9 +63,8 @@ record FaultAssembly(FactCollector facts, Attribution modules) {
   private Optional<Site> begin(ClientFact producer) {
     return facts.seen(ProducerCallFact.class).stream()
         .filter(call -> call.kind() == ProducerCall.Kind.BEGIN)
-        .filter(
-            call ->
-                call.producer().map(ClientFact::creation).equals(Optional.of(producer.creation())))
+        .filter(call ->
+            call.producer().map(ClientFact::creation).equals(Optional.of(producer.creation())))
         .map(ProducerCallFact::site)
         .min(Comparator.naturalOrder());
   }

@@ -384,13 +384,12 @@ public final class ModelAssembly {
     return fact.container()
         .filter(container -> container.creation().filter(facts.containers()::isManaged).isEmpty())
         .filter(container -> !isUnclear(modules.owning(fact.entry().file())))
-        .map(
-            container ->
-                new UnmanagedContainer(
-                    container.maker(),
-                    transactionsAskedFor(fact),
-                    container.fix(),
-                    container.explanation()));
+        .map(container ->
+            new UnmanagedContainer(
+                container.maker(),
+                transactionsAskedFor(fact),
+                container.fix(),
+                container.explanation()));
   }
 
   private List<TransactionScope> ownTransactions(PipelineFact fact) {

@@ -34,12 +34,11 @@ final class OtherCalls {
     // Code that runs a whole transaction leaves the producer as it found it.
     this.sites =
         facts.seen(ProtocolSite.class).stream()
-            .map(
-                each ->
-                    completed.contains(each.site())
-                        ? new ProtocolSite(
-                            each.site(), each.kind(), each.producer(), Timing.KNOWN, each.files())
-                        : each)
+            .map(each ->
+                completed.contains(each.site())
+                    ? new ProtocolSite(
+                        each.site(), each.kind(), each.producer(), Timing.KNOWN, each.files())
+                    : each)
             .toList();
   }
 
@@ -112,9 +111,8 @@ final class OtherCalls {
     return files.contains(other.site().file())
         || !Collections.disjoint(files, other.files())
         || sites.stream()
-            .anyMatch(
-                own ->
-                    files.contains(own.site().file()) && own.files().contains(other.site().file()));
+            .anyMatch(own ->
+                files.contains(own.site().file()) && own.files().contains(other.site().file()));
   }
 
   private Proof limit(ProtocolSite other, MissingStep missing) {

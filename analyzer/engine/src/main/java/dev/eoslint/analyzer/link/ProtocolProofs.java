@@ -130,11 +130,10 @@ final class ProtocolProofs {
 
   private static boolean isFailed(ProducerCallFact call) {
     return call.before().stream()
-        .anyMatch(
-            state ->
-                state instanceof ProducerState.Failed
-                    || state instanceof ProducerState.Unanswered
-                    || state instanceof ProducerState.Closed);
+        .anyMatch(state ->
+            state instanceof ProducerState.Failed
+                || state instanceof ProducerState.Unanswered
+                || state instanceof ProducerState.Closed);
   }
 
   /**

@@ -30,12 +30,11 @@ final class HierarchyTest {
   void findsSubtypesNearestFirstAndParsesNoUser() {
     int parsed =
         code()
-            .read(
-                project -> {
-                  assertThat(project.subtypesOf(store(project)).map(TypeSymbol::qualifiedName))
-                      .containsExactly("a.Cache.Part", "a.Disk", "a.Cache");
-                  return ((JavaFrontend) project.frontend()).parsedFiles().size();
-                });
+            .read(project -> {
+              assertThat(project.subtypesOf(store(project)).map(TypeSymbol::qualifiedName))
+                  .containsExactly("a.Cache.Part", "a.Disk", "a.Cache");
+              return ((JavaFrontend) project.frontend()).parsedFiles().size();
+            });
 
     assertThat(parsed).isEqualTo(4);
   }
@@ -44,15 +43,14 @@ final class HierarchyTest {
   void parsesOnlySubtypesThatMentionAWord() {
     int parsed =
         code()
-            .read(
-                project -> {
-                  assertThat(
-                          project
-                              .subtypesMentioning(store(project), "keep")
-                              .map(TypeSymbol::qualifiedName))
-                      .containsExactly("a.Disk");
-                  return ((JavaFrontend) project.frontend()).parsedFiles().size();
-                });
+            .read(project -> {
+              assertThat(
+                      project
+                          .subtypesMentioning(store(project), "keep")
+                          .map(TypeSymbol::qualifiedName))
+                  .containsExactly("a.Disk");
+              return ((JavaFrontend) project.frontend()).parsedFiles().size();
+            });
 
     assertThat(parsed).isEqualTo(2);
   }
@@ -61,12 +59,10 @@ final class HierarchyTest {
   void aNameIsResolvedWithoutParsingItsType() {
     int parsed =
         code()
-            .read(
-                project -> {
-                  assertThat(store(project).resolveName("Disk").map(JavaType::name))
-                      .contains("a.Disk");
-                  return ((JavaFrontend) project.frontend()).parsedFiles().size();
-                });
+            .read(project -> {
+              assertThat(store(project).resolveName("Disk").map(JavaType::name)).contains("a.Disk");
+              return ((JavaFrontend) project.frontend()).parsedFiles().size();
+            });
 
     assertThat(parsed).isEqualTo(1);
   }
@@ -77,9 +73,8 @@ final class HierarchyTest {
         ProbedCode.in(root)
             .with("package a;\nclass Store extends Loop {}")
             .with("package a;\nclass Loop extends Store {}")
-            .read(
-                project ->
-                    project.subtypesOf(store(project)).map(TypeSymbol::qualifiedName).toList());
+            .read(project ->
+                project.subtypesOf(store(project)).map(TypeSymbol::qualifiedName).toList());
 
     assertThat(found).containsExactly("a.Loop");
   }

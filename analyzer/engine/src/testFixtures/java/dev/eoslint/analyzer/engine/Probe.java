@@ -209,13 +209,9 @@ public final class Probe implements LibrarySemantics {
     if (object instanceof ConfigMap map) {
       List<String> entries = new ArrayList<>();
       map.entries()
-          .forEach(
-              (key, entry) ->
-                  entries.add(
-                      key
-                          + (entry.conditional() ? "?" : "")
-                          + "="
-                          + describe(entry.value(), state)));
+          .forEach((key, entry) ->
+              entries.add(
+                  key + (entry.conditional() ? "?" : "") + "=" + describe(entry.value(), state)));
       return list("{", entries, map.complete(), "}");
     } else if (object instanceof Sequence sequence) {
       return list(

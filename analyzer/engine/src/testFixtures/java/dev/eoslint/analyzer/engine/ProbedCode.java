@@ -144,28 +144,27 @@ public final class ProbedCode {
     List<LibrarySemantics> semantics = new ArrayList<>(List.of(probe, probe.gates()));
     semantics.addAll(libraries);
     semantics.add(new JdkSemantics(ENVIRONMENT, FILES));
-    read(
-        project -> {
-          EntryPoints entries =
-              EntryPoints.of(
-                  project, new RelevanceFilter(List.of("see", "look"), List.of()), file -> true);
-          Interpreter interpreter =
-              new Interpreter(project, entries.callers(), semantics, framework, Progress.NONE);
-          if (recording != null) {
-            interpreter.recordInto(() -> recording);
-          }
-          List<MethodSymbol> methods =
-              entries.files().stream().flatMap(file -> entries.in(file).stream()).toList();
-          methods.stream()
-              .filter(EntryPoints::isMain)
-              .forEach(main -> interpreter.runRoot(main, List.of()));
-          interpreter.runRemaining(methods, () -> {});
-          if (!interpreter.faults().isEmpty()) {
-            throw new AssertionError(interpreter.faults().toString());
-          }
-          probe.finish(interpreter);
-          return probe;
-        });
+    read(project -> {
+      EntryPoints entries =
+          EntryPoints.of(
+              project, new RelevanceFilter(List.of("see", "look"), List.of()), file -> true);
+      Interpreter interpreter =
+          new Interpreter(project, entries.callers(), semantics, framework, Progress.NONE);
+      if (recording != null) {
+        interpreter.recordInto(() -> recording);
+      }
+      List<MethodSymbol> methods =
+          entries.files().stream().flatMap(file -> entries.in(file).stream()).toList();
+      methods.stream()
+          .filter(EntryPoints::isMain)
+          .forEach(main -> interpreter.runRoot(main, List.of()));
+      interpreter.runRemaining(methods, () -> {});
+      if (!interpreter.faults().isEmpty()) {
+        throw new AssertionError(interpreter.faults().toString());
+      }
+      probe.finish(interpreter);
+      return probe;
+    });
     return probe;
   }
 

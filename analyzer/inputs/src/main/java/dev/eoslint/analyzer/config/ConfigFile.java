@@ -43,9 +43,8 @@ public record ConfigFile(
   public ConfigFile mapEntries(UnaryOperator<List<ConfigEntry>> mapping) {
     return new ConfigFile(
         documents.stream()
-            .map(
-                each ->
-                    new ConfigDocument(each.path(), each.index(), mapping.apply(each.entries())))
+            .map(each ->
+                new ConfigDocument(each.path(), each.index(), mapping.apply(each.entries())))
             .toList(),
         notices,
         refusals);

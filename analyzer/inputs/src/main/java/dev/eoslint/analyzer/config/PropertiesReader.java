@@ -63,14 +63,13 @@ final class PropertiesReader implements ConfigReader {
       PropertiesScanner.Token token, SourceText text, List<Notice> notices) {
     token
         .malformedEscape()
-        .ifPresent(
-            offset ->
-                notices.add(
-                    new Notice(
-                        Notice.Level.NOTE,
-                        text.site(offset, offset + 2),
-                        "The escape '\\u' needs four hexadecimal digits; Java refuses to load this"
-                            + " file.")));
+        .ifPresent(offset ->
+            notices.add(
+                new Notice(
+                    Notice.Level.NOTE,
+                    text.site(offset, offset + 2),
+                    "The escape '\\u' needs four hexadecimal digits; Java refuses to load this"
+                        + " file.")));
   }
 
   /**

@@ -88,14 +88,13 @@ final class YamlReader implements ConfigReader {
     List<Notice> refusals = new ArrayList<>();
     for (Chunk chunk : chunks(masked, budget)) {
       readChunk(chunk, text, template, budget, documents)
-          .ifPresent(
-              failure -> {
-                Notice notice = notice(failure, text);
-                notices.add(notice);
-                if (failure.isPastLimit()) {
-                  refusals.add(notice);
-                }
-              });
+          .ifPresent(failure -> {
+            Notice notice = notice(failure, text);
+            notices.add(notice);
+            if (failure.isPastLimit()) {
+              refusals.add(notice);
+            }
+          });
     }
     ConfigFile file = new ConfigFile(documents, notices, refusals);
 

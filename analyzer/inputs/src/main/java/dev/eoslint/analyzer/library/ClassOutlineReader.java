@@ -43,23 +43,21 @@ final class ClassOutlineReader {
         List.copyOf(header.variables),
         header.types().stream().filter(parent -> !parent.equals(TypeUse.OBJECT)).toList(),
         type.fields.stream()
-            .map(
-                field ->
-                    member(
-                        field.name,
-                        Signature.of(field.signature, field.desc),
-                        /* variableArity= */ false,
-                        field.visibleAnnotations))
+            .map(field ->
+                member(
+                    field.name,
+                    Signature.of(field.signature, field.desc),
+                    /* variableArity= */ false,
+                    field.visibleAnnotations))
             .toList(),
         type.methods.stream()
             .filter(method -> (method.access & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_PRIVATE)) == 0)
-            .map(
-                method ->
-                    member(
-                        method.name,
-                        Signature.of(method.signature, method.desc),
-                        (method.access & Opcodes.ACC_VARARGS) != 0,
-                        method.visibleAnnotations))
+            .map(method ->
+                member(
+                    method.name,
+                    Signature.of(method.signature, method.desc),
+                    (method.access & Opcodes.ACC_VARARGS) != 0,
+                    method.visibleAnnotations))
             .toList());
   }
 

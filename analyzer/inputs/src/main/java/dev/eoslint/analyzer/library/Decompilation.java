@@ -106,14 +106,13 @@ public final class Decompilation {
     ClassNode type = new ClassNode();
     new ClassReader(classFile).accept(type, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     return type.methods.stream()
-        .anyMatch(
-            method ->
-                method.tryCatchBlocks.stream()
-                        .filter(block -> block.type == null)
-                        .map(block -> block.handler)
-                        .distinct()
-                        .count()
-                    > MAX_FINALLY_BLOCKS);
+        .anyMatch(method ->
+            method.tryCatchBlocks.stream()
+                    .filter(block -> block.type == null)
+                    .map(block -> block.handler)
+                    .distinct()
+                    .count()
+                > MAX_FINALLY_BLOCKS);
   }
 
   /** Returns what a class counts toward a budget. One generated giant does not use it up alone. */

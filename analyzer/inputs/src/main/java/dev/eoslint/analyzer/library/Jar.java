@@ -126,11 +126,10 @@ public final class Jar implements AutoCloseable {
 
   private static boolean isConfiguration(String name) {
     return FileKind.of(name)
-        .filter(
-            kind ->
-                kind == FileKind.PROPERTIES
-                    || kind == FileKind.YAML
-                    || (kind == FileKind.XML && name.toLowerCase(Locale.ROOT).contains("mapper")))
+        .filter(kind ->
+            kind == FileKind.PROPERTIES
+                || kind == FileKind.YAML
+                || (kind == FileKind.XML && name.toLowerCase(Locale.ROOT).contains("mapper")))
         .isPresent();
   }
 

@@ -109,10 +109,8 @@ public final class LikelyArtifacts {
         code.stream().filter(each -> Organizations.areSame(each.group(), user)).toList();
     return Stream.of(
             code.stream()
-                .filter(
-                    each ->
-                        each.isKafkaStarter()
-                            || (own.contains(each) && each.id().contains("kafka"))),
+                .filter(each ->
+                    each.isKafkaStarter() || (own.contains(each) && each.id().contains("kafka"))),
             own.stream().filter(each -> each.says(MESSAGING)),
             own.stream()
                 .filter(each -> each.words().stream().allMatch(FOUNDATION.asMatchPredicate())))
@@ -127,10 +125,9 @@ public final class LikelyArtifacts {
   public boolean mayAddFindingsTo(List<String> paths) {
     return artifacts.stream()
         .filter(each -> !each.says(NO_SETUP))
-        .anyMatch(
-            each ->
-                each.isKafkaStarter()
-                    || paths.stream().anyMatch(path -> Organizations.owns(each.group(), path)));
+        .anyMatch(each ->
+            each.isKafkaStarter()
+                || paths.stream().anyMatch(path -> Organizations.owns(each.group(), path)));
   }
 
   /** Some old libraries, such as {@code org.freemarker}, leave the domain out of their packages. */

@@ -57,11 +57,8 @@ public record MessageSchema(Set<String> packages, Map<String, Set<String>> field
         // Outside of JSON, a field ends with its name, or has a number or default after it.
         case "=", ";", "," ->
             Optional.of(before)
-                .filter(
-                    name ->
-                        block.key.isEmpty()
-                            && !name.isEmpty()
-                            && Character.isLetter(name.charAt(0)))
+                .filter(name ->
+                    block.key.isEmpty() && !name.isEmpty() && Character.isLetter(name.charAt(0)))
                 .ifPresent(block.fields::add);
         default -> {
           // A word is taken at the symbol after it.
@@ -98,22 +95,20 @@ public record MessageSchema(Set<String> packages, Map<String, Set<String>> field
   public Optional<ClassOutline> outlineOf(String qualifiedName) {
     return Optional.ofNullable(fields.get(Words.afterLastDot(qualifiedName)))
         .filter(any -> packages.contains(ClassPath.packageOf(qualifiedName)))
-        .map(
-            names ->
-                new ClassOutline(
-                    /* isInterface= */ false,
-                    List.of(),
-                    List.of(),
-                    names.stream()
-                        .map(
-                            name ->
-                                new ClassOutline.Member(
-                                    name,
-                                    ClassOutline.TypeUse.OBJECT,
-                                    List.of(),
-                                    /* variableArity= */ false,
-                                    List.of()))
-                        .toList(),
-                    List.of()));
+        .map(names ->
+            new ClassOutline(
+                /* isInterface= */ false,
+                List.of(),
+                List.of(),
+                names.stream()
+                    .map(name ->
+                        new ClassOutline.Member(
+                            name,
+                            ClassOutline.TypeUse.OBJECT,
+                            List.of(),
+                            /* variableArity= */ false,
+                            List.of()))
+                    .toList(),
+                List.of()));
   }
 }

@@ -83,9 +83,8 @@ public final class BuildFiles {
     projects.computeIfAbsent(project.folder(), folder -> new ArrayList<>()).add(project);
     project
         .filters()
-        .forEach(
-            filter ->
-                filters.computeIfAbsent(filter.folder(), folder -> new ArrayList<>()).add(filter));
+        .forEach(filter ->
+            filters.computeIfAbsent(filter.folder(), folder -> new ArrayList<>()).add(filter));
   }
 
   /** Returns a gap for each build file that is malformed or past a limit, sorted by place. */
@@ -112,14 +111,12 @@ public final class BuildFiles {
   /** Returns the group and name of each project that states a name, by its folder. */
   public Map<String, String> ids() {
     Map<String, String> ids = new TreeMap<>();
-    projects.forEach(
-        (folder, found) ->
-            found.forEach(
-                project ->
-                    project
-                        .id()
-                        .filter(id -> !id.contains("$"))
-                        .ifPresent(id -> ids.putIfAbsent(folder, id))));
+    projects.forEach((folder, found) ->
+        found.forEach(project ->
+            project
+                .id()
+                .filter(id -> !id.contains("$"))
+                .ifPresent(id -> ids.putIfAbsent(folder, id))));
     return ids;
   }
 
@@ -127,12 +124,10 @@ public final class BuildFiles {
     return new SourceLayout(
         projects.values().stream()
             .flatMap(List::stream)
-            .flatMap(
-                project ->
-                    Stream.concat(
-                        Stream.of(
-                            new SourceLayout.Root(project.folder(), SourceLayout.Role.MODULE)),
-                        project.roots().stream()))
+            .flatMap(project ->
+                Stream.concat(
+                    Stream.of(new SourceLayout.Root(project.folder(), SourceLayout.Role.MODULE)),
+                    project.roots().stream()))
             .toList(),
         charsets());
   }

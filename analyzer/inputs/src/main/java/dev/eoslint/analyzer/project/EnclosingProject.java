@@ -42,9 +42,8 @@ public final class EnclosingProject {
     return input.equals(root)
         ? root
         : outermostBuild(input, inRoot)
-            .filter(
-                build ->
-                    ancestors(build).filter(inRoot).anyMatch(folder -> has(folder, BUILD_FILES)))
+            .filter(build ->
+                ancestors(build).filter(inRoot).anyMatch(folder -> has(folder, BUILD_FILES)))
             .orElse(root);
   }
 
@@ -66,16 +65,15 @@ public final class EnclosingProject {
                 .filter(allowed)
                 .filter(folder -> isModule(folder) || isDeploymentRoot(folder))
                 .findFirst();
-    return module.map(
-        innermost -> {
-          Path outermost = innermost;
-          for (Path ancestor : ancestors(innermost).filter(allowed).toList()) {
-            if (includes(ancestor, outermost)) {
-              outermost = ancestor;
-            }
-          }
-          return outermost;
-        });
+    return module.map(innermost -> {
+      Path outermost = innermost;
+      for (Path ancestor : ancestors(innermost).filter(allowed).toList()) {
+        if (includes(ancestor, outermost)) {
+          outermost = ancestor;
+        }
+      }
+      return outermost;
+    });
   }
 
   /**

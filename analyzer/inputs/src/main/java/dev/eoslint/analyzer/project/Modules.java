@@ -85,12 +85,11 @@ public final class Modules {
       return this;
     }
     Map<ApplicationModule, Set<ApplicationModule>> dependencies = new HashMap<>(parts);
-    more.forEach(
-        (module, added) -> {
-          Set<ApplicationModule> used = new LinkedHashSet<>(partsOf(module));
-          used.addAll(added);
-          dependencies.put(module, used);
-        });
+    more.forEach((module, added) -> {
+      Set<ApplicationModule> used = new LinkedHashSet<>(partsOf(module));
+      used.addAll(added);
+      dependencies.put(module, used);
+    });
     return new Modules(all, Set.copyOf(withSources), dependencies, services, buildFiles);
   }
 

@@ -19,18 +19,16 @@ public record NewerRelease(
   /** Returns those of all applications. */
   public static List<NewerRelease> in(Modules modules, KafkaVersions versions) {
     return modules.applications().stream()
-        .flatMap(
-            module ->
-                modules.dependenciesOf(module).unsupported(module, versions).stream()
-                    .filter(found -> !found.older())
-                    .map(
-                        found ->
-                            new NewerRelease(
-                                found.release(),
-                                found.range().frameworks(),
-                                file ->
-                                    modules.owning(file).equals(module)
-                                        || modules.partsOf(module).contains(modules.owning(file)))))
+        .flatMap(module ->
+            modules.dependenciesOf(module).unsupported(module, versions).stream()
+                .filter(found -> !found.older())
+                .map(found ->
+                    new NewerRelease(
+                        found.release(),
+                        found.range().frameworks(),
+                        file ->
+                            modules.owning(file).equals(module)
+                                || modules.partsOf(module).contains(modules.owning(file)))))
         .toList();
   }
 }

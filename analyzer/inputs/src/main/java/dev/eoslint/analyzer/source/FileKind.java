@@ -96,10 +96,9 @@ public enum FileKind {
    */
   static Optional<FileKind> inTree(String path) {
     return of(path)
-        .or(
-            () ->
-                Optional.of(OTHER_TEXT)
-                    .filter(any -> ProjectLayout.mayHoldSettings(Folders.name(path))));
+        .or(() ->
+            Optional.of(OTHER_TEXT)
+                .filter(any -> ProjectLayout.mayHoldSettings(Folders.name(path))));
   }
 
   /** Returns a path as it is compared with known names: {@code app.YML} becomes {@code app.yml}. */

@@ -235,10 +235,9 @@ final class FolderListings {
     Scope scope = liesInTests(path) ? Scope.TESTS : Scope.OTHER;
     if (!excludes.excludesFile(path)) {
       FileContents.kindOfNamed(location)
-          .ifPresent(
-              kind ->
-                  listing.files.add(
-                      new FoundFile(path, location, kind, scope, content, Optional.empty())));
+          .ifPresent(kind ->
+              listing.files.add(
+                  new FoundFile(path, location, kind, scope, content, Optional.empty())));
     }
   }
 

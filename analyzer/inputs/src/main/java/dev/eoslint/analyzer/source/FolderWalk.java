@@ -35,10 +35,9 @@ final class FolderWalk {
     try {
       FoundFile.Content content = new FoundFile.OnDisk(Disk.readAttributes(location));
       return FileContents.kindOfNamed(location)
-          .map(
-              kind ->
-                  new FoundFile(
-                      TreePath.of(path), location, kind, Scope.OTHER, content, Optional.empty()));
+          .map(kind ->
+              new FoundFile(
+                  TreePath.of(path), location, kind, Scope.OTHER, content, Optional.empty()));
     } catch (IOException unreadable) {
       return Optional.empty();
     }
@@ -71,12 +70,11 @@ final class FolderWalk {
       level = next;
     }
     removeAliases(files);
-    attached.forEach(
-        file ->
-            files.merge(
-                file.path().toString(),
-                file,
-                (known, named) -> known.kind() == FileKind.OTHER_TEXT ? named : known));
+    attached.forEach(file ->
+        files.merge(
+            file.path().toString(),
+            file,
+            (known, named) -> known.kind() == FileKind.OTHER_TEXT ? named : known));
     return files;
   }
 

@@ -53,12 +53,11 @@ public final class GeneratedFiles {
     return depth > DEEPEST || OF_PROCESSORS.contains(FileNames.name(folder))
         ? Stream.empty()
         : entriesOf(folder)
-            .flatMap(
-                entry ->
-                    FileNames.name(entry).endsWith(".java")
-                            && Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)
-                        ? Stream.of(entry)
-                        : below(entry, depth + 1));
+            .flatMap(entry ->
+                FileNames.name(entry).endsWith(".java")
+                        && Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)
+                    ? Stream.of(entry)
+                    : below(entry, depth + 1));
   }
 
   private static Stream<Path> entriesOf(Path folder) {

@@ -151,9 +151,8 @@ final class ProjectLayout {
   /** Returns whether a folder with these entries is the folder of a module. */
   static boolean isModule(List<String> entries) {
     return entries.stream()
-        .anyMatch(
-            name ->
-                name.equals(SOURCE_FOLDER) || BUILD_FILES.contains(name) || name.endsWith(".iml"));
+        .anyMatch(name ->
+            name.equals(SOURCE_FOLDER) || BUILD_FILES.contains(name) || name.endsWith(".iml"));
   }
 
   /**

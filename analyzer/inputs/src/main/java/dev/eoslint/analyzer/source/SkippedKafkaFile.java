@@ -56,9 +56,8 @@ public record SkippedKafkaFile(String path, boolean excluded) {
       Path file, Optional<SourceFile> inTree, SourceRequest request) {
     return inTree
             .map(known -> known.kind() == FileKind.HOCON)
-            .orElseGet(
-                () ->
-                    request.inputs().contains(file) || NAME.matcher(FileNames.name(file)).matches())
+            .orElseGet(() ->
+                request.inputs().contains(file) || NAME.matcher(FileNames.name(file)).matches())
         && isFileIn(request.root(), file);
   }
 

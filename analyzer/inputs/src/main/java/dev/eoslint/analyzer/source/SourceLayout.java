@@ -36,14 +36,13 @@ public final class SourceLayout {
     roles
         .keySet()
         .removeAll(roles.keySet().stream().filter(this::isGenerated).collect(Collectors.toSet()));
-    roles.forEach(
-        (folder, role) -> {
-          if (role == Role.OUTPUT) {
-            withOutput.add(Folders.parent(folder));
-          } else if (role != Role.TESTS) {
-            required.addAll(Folders.upwardsFrom(folder));
-          }
-        });
+    roles.forEach((folder, role) -> {
+      if (role == Role.OUTPUT) {
+        withOutput.add(Folders.parent(folder));
+      } else if (role != Role.TESTS) {
+        required.addAll(Folders.upwardsFrom(folder));
+      }
+    });
   }
 
   private boolean isGenerated(String folder) {

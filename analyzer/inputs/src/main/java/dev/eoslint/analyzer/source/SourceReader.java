@@ -62,9 +62,8 @@ public final class SourceReader {
     }
     buffers = unsaved;
     changed.forEach(path -> scans.computeIfPresent(path, (key, scan) -> scan.outdated()));
-    scans.replaceAll(
-        (path, scan) ->
-            scan.revision().filter(Revision::isFaulty).isPresent() ? scan.outdated() : scan);
+    scans.replaceAll((path, scan) ->
+        scan.revision().filter(Revision::isFaulty).isPresent() ? scan.outdated() : scan);
   }
 
   /** Returns the files that are in scope under {@code layout}. */
@@ -102,11 +101,10 @@ public final class SourceReader {
     return walk.walk(layout).entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
-        .map(
-            file ->
-                file.kind() == FileKind.JAVA
-                    ? file.with(layout.charsetOf(file.path().toString()))
-                    : file)
+        .map(file ->
+            file.kind() == FileKind.JAVA
+                ? file.with(layout.charsetOf(file.path().toString()))
+                : file)
         .toList();
   }
 

@@ -126,9 +126,8 @@ public final class SourceText {
       known =
           Optional.ofNullable(kind)
               .or(() -> FileKind.of(path))
-              .map(
-                  language ->
-                      new SourceText(path, Comments.blanked(content, language, path), language))
+              .map(language ->
+                  new SourceText(path, Comments.blanked(content, language, path), language))
               .orElse(this);
       code = known;
     }

@@ -67,12 +67,11 @@ public final class SourceTree {
     this.whole = whole;
     this.reads = reads;
     this.index =
-        new Deferred<>(
-            () ->
-                new Index(
-                    files.stream().collect(Collectors.groupingBy(SourceFile::name)),
-                    files.stream().collect(Collectors.groupingBy(SourceFile::kind)),
-                    new WordIndex(revisions)));
+        new Deferred<>(() ->
+            new Index(
+                files.stream().collect(Collectors.groupingBy(SourceFile::name)),
+                files.stream().collect(Collectors.groupingBy(SourceFile::kind)),
+                new WordIndex(revisions)));
   }
 
   private static Map<String, Revision> byPath(List<Revision> revisions) {
@@ -114,20 +113,18 @@ public final class SourceTree {
     List<FoundFile> found = new ArrayList<>();
     List<Revision> all = new ArrayList<>(revisions);
     entries.forEach((path, file) -> file.revisionAt(path).ifPresent(all::add));
-    entries.forEach(
-        (path, file) ->
-            FileKind.of(path)
-                .filter(kind -> file.revisionAt(path).isEmpty())
-                .ifPresent(
-                    kind ->
-                        found.add(
-                            new FoundFile(
-                                TreePath.of(path),
-                                file.jar(),
-                                kind,
-                                Scope.MAIN,
-                                new FoundFile.InJar(file),
-                                Optional.empty()))));
+    entries.forEach((path, file) ->
+        FileKind.of(path)
+            .filter(kind -> file.revisionAt(path).isEmpty())
+            .ifPresent(kind ->
+                found.add(
+                    new FoundFile(
+                        TreePath.of(path),
+                        file.jar(),
+                        kind,
+                        Scope.MAIN,
+                        new FoundFile.InJar(file),
+                        Optional.empty()))));
     for (Revision scanned : new TriggerScan(triggerWords, new Notices()).read(found)) {
       Objects.requireNonNull(entries.get(scanned.file().path())).keep(scanned);
       all.add(scanned);
@@ -223,11 +220,10 @@ public final class SourceTree {
   private Optional<SourceFile> exactly(String path) {
     return Optional.ofNullable(whole.byPath().get(path))
         .map(Revision::file)
-        .filter(
-            file ->
-                file.kind() == FileKind.OTHER_TEXT
-                    || Collections.binarySearch(files, file, Comparator.comparing(SourceFile::path))
-                        >= 0);
+        .filter(file ->
+            file.kind() == FileKind.OTHER_TEXT
+                || Collections.binarySearch(files, file, Comparator.comparing(SourceFile::path))
+                    >= 0);
   }
 
   /**

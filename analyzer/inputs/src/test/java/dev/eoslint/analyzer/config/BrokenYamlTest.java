@@ -26,13 +26,12 @@ final class BrokenYamlTest {
     assertThat(file.complete()).isFalse();
     assertThat(file.notices())
         .singleElement()
-        .satisfies(
-            notice -> {
-              assertThat(notice.level()).isEqualTo(Notice.Level.INCOMPLETE);
-              assertThat(notice.site()).isEqualTo(new Site(PATH, 4, 1, 4, 1));
-              assertThat(notice.message()).startsWith("The document could not be read: ");
-              assertThat(notice.message()).endsWith(".").doesNotContain("\n");
-            });
+        .satisfies(notice -> {
+          assertThat(notice.level()).isEqualTo(Notice.Level.INCOMPLETE);
+          assertThat(notice.site()).isEqualTo(new Site(PATH, 4, 1, 4, 1));
+          assertThat(notice.message()).startsWith("The document could not be read: ");
+          assertThat(notice.message()).endsWith(".").doesNotContain("\n");
+        });
   }
 
   @ParameterizedTest
@@ -49,11 +48,10 @@ final class BrokenYamlTest {
   void theNoticeStandsWhereTheProblemShows(String text, int line, int column) {
     assertThat(file(text).notices())
         .singleElement()
-        .satisfies(
-            notice -> {
-              assertThat(notice.site().startLine()).isEqualTo(line);
-              assertThat(notice.site().startColumn()).isEqualTo(column);
-            });
+        .satisfies(notice -> {
+          assertThat(notice.site().startLine()).isEqualTo(line);
+          assertThat(notice.site().startColumn()).isEqualTo(column);
+        });
   }
 
   @ParameterizedTest

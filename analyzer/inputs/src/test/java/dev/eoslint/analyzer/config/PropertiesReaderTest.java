@@ -116,11 +116,10 @@ final class PropertiesReaderTest {
         .containsExactly("C:user", "all");
     assertThat(file.notices())
         .singleElement()
-        .satisfies(
-            notice -> {
-              assertThat(notice.level()).isEqualTo(Notice.Level.NOTE);
-              assertThat(notice.site()).isEqualTo(new Site(PATH, 1, 8, 1, 10));
-            });
+        .satisfies(notice -> {
+          assertThat(notice.level()).isEqualTo(Notice.Level.NOTE);
+          assertThat(notice.site()).isEqualTo(new Site(PATH, 1, 8, 1, 10));
+        });
     assertThat(file.complete()).isTrue();
   }
 

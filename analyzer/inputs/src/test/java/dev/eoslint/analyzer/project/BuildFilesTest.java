@@ -55,11 +55,10 @@ final class BuildFilesTest {
 
     assertThat(files.gaps())
         .singleElement()
-        .satisfies(
-            gap -> {
-              assertThat(gap.site().file()).isEqualTo(file);
-              assertThat(gap.reason()).contains(reason);
-            });
+        .satisfies(gap -> {
+          assertThat(gap.site().file()).isEqualTo(file);
+          assertThat(gap.reason()).contains(reason);
+        });
     assertThat(KafkaVersionDetection.detect(files))
         .containsEntry("good", KafkaVersion.parse("2.8.2"));
   }

@@ -177,10 +177,9 @@ final class InheritedVersionsTest {
   /** Takes each entry as {@code group:artifact:version:scope}. */
   private static String managing(String... entries) {
     return Stream.of(entries)
-        .map(
-            id ->
-                "<dependency>%s<scope>%s</scope></dependency>"
-                    .formatted(fields(id), id.split(":", -1)[3]))
+        .map(id ->
+            "<dependency>%s<scope>%s</scope></dependency>"
+                .formatted(fields(id), id.split(":", -1)[3]))
         .collect(
             Collectors.joining(
                 "",

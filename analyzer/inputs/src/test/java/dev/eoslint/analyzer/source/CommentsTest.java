@@ -12,22 +12,22 @@ final class CommentsTest {
       quoteCharacter = '`',
       textBlock =
           """
-    A.java          | /** gone */ f("http://kept"); // gone
-    A.java          | char c = '"'; /* gone */ kept();
-    A.java          | /* never closed~kept();
-    a.properties    | ! gone~  # gone~a=b # kept
-    a.properties    | a=b,\\~  # kept
-    a.yml           | a: it's # gone~b: "x # kept"
-    a.yml           | {{/* gone */}}~a: http://host#kept
-    a.xml           | <!-- gone~--><![CDATA[ <!-- kept --> ]]>
-    run.sh          | echo $# kept # gone
-    Dockerfile      | ENV A=kept~# gone
-    a.sql           | /* gone */ select '-- kept' -- gone
-    build.gradle    | include '**/*kept*/' // gone
-    a.versions.toml | a = "kept" # gone
-    a.conf          | a=http://kept // gone~# gone
-    .env            | A=kept # gone
-    """)
+          A.java          | /** gone */ f("http://kept"); // gone
+          A.java          | char c = '"'; /* gone */ kept();
+          A.java          | /* never closed~kept();
+          a.properties    | ! gone~  # gone~a=b # kept
+          a.properties    | a=b,\\~  # kept
+          a.yml           | a: it's # gone~b: "x # kept"
+          a.yml           | {{/* gone */}}~a: http://host#kept
+          a.xml           | <!-- gone~--><![CDATA[ <!-- kept --> ]]>
+          run.sh          | echo $# kept # gone
+          Dockerfile      | ENV A=kept~# gone
+          a.sql           | /* gone */ select '-- kept' -- gone
+          build.gradle    | include '**/*kept*/' // gone
+          a.versions.toml | a = "kept" # gone
+          a.conf          | a=http://kept // gone~# gone
+          .env            | A=kept # gone
+          """)
   void blanksOnlyCommentsAndKeepsPositions(String path, String lines) {
     SourceText text = new SourceText(path, lines.replace("~", "\r\n"));
 

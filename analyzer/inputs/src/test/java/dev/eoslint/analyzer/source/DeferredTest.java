@@ -25,11 +25,10 @@ final class DeferredTest {
   void othersWaitForTheOneThatMakesIt() throws Exception {
     CountDownLatch making = new CountDownLatch(1);
     Deferred<Integer> deferred =
-        new Deferred<>(
-            () -> {
-              making.countDown();
-              return calls.incrementAndGet();
-            });
+        new Deferred<>(() -> {
+          making.countDown();
+          return calls.incrementAndGet();
+        });
     FutureTask<Integer> ahead = new FutureTask<>(deferred::get);
     new Thread(ahead).start();
     making.await();
@@ -41,10 +40,9 @@ final class DeferredTest {
   @Test
   void failureIsToldToEachOneThatAsks() {
     Deferred<Integer> deferred =
-        new Deferred<>(
-            () -> {
-              throw new IllegalStateException("failure " + calls.incrementAndGet());
-            });
+        new Deferred<>(() -> {
+          throw new IllegalStateException("failure " + calls.incrementAndGet());
+        });
 
     assertThatThrownBy(deferred::get).hasMessage("failure 1");
     assertThatThrownBy(deferred::get).hasMessage("failure 2");

@@ -77,12 +77,11 @@ public final class ConfigKeys {
   /** Returns the roles that know a key in at least one release. */
   public Set<ClientRole> rolesKnowing(String name) {
     Set<ClientRole> roles = EnumSet.noneOf(ClientRole.class);
-    keys.forEach(
-        (role, keysOfRole) -> {
-          if (keysOfRole.containsKey(name)) {
-            roles.add(role);
-          }
-        });
+    keys.forEach((role, keysOfRole) -> {
+      if (keysOfRole.containsKey(name)) {
+        roles.add(role);
+      }
+    });
     return roles;
   }
 

@@ -85,12 +85,11 @@ final class ConfigKeysParser {
 
   private ConfigKeys result() {
     Map<ClientRole, Map<String, ConfigKey>> keys = new EnumMap<>(ClientRole.class);
-    definitions.forEach(
-        (role, byName) -> {
-          Map<String, ConfigKey> keysOfRole = new LinkedHashMap<>();
-          byName.forEach((name, spans) -> keysOfRole.put(name, new ConfigKey(name, spans)));
-          keys.put(role, keysOfRole);
-        });
+    definitions.forEach((role, byName) -> {
+      Map<String, ConfigKey> keysOfRole = new LinkedHashMap<>();
+      byName.forEach((name, spans) -> keysOfRole.put(name, new ConfigKey(name, spans)));
+      keys.put(role, keysOfRole);
+    });
     return new ConfigKeys(releases, keys);
   }
 }

@@ -51,14 +51,13 @@ public record AssumedSettings(
             .defaultOf(ClientRole.CONSUMER, key, application.versions().at(reader.creation()));
     long values =
         sources.stream()
-            .map(
-                source ->
-                    source
-                        .configs()
-                        .get(0)
-                        .lastSetting(key)
-                        .map(setting -> setting.value().textByDefault())
-                        .orElse(byDefault))
+            .map(source ->
+                source
+                    .configs()
+                    .get(0)
+                    .lastSetting(key)
+                    .map(setting -> setting.value().textByDefault())
+                    .orElse(byDefault))
             .distinct()
             .count();
     return values == 1 ? sources : List.of();

@@ -77,12 +77,11 @@ public final class Environments {
     return profile.isPresent()
         && (!Words.of(profile.get()).stream().allMatch(Guess.DEPLOYABLE_PROFILE_WORD::matches)
             || client.configs().stream()
-                .anyMatch(
-                    other ->
-                        other
-                            .profile()
-                            .map(name -> !isDevelopment(name))
-                            .orElseGet(() -> other.mentions(key))));
+                .anyMatch(other ->
+                    other
+                        .profile()
+                        .map(name -> !isDevelopment(name))
+                        .orElseGet(() -> other.mentions(key))));
   }
 
   /** Returns whether a place is in an example, a test, or a Compose file for local use. */
@@ -117,10 +116,9 @@ public final class Environments {
     List<ClientConfig> overriding =
         client.configs().stream()
             .filter(config -> config.profile().filter(name -> !isDevelopment(name)).isPresent())
-            .filter(
-                config ->
-                    bases.stream()
-                        .noneMatch(base -> base.lastSetting(key).equals(config.lastSetting(key))))
+            .filter(config ->
+                bases.stream()
+                    .noneMatch(base -> base.lastSetting(key).equals(config.lastSetting(key))))
             .toList();
     if (overriding.isEmpty()) {
       return bases.isEmpty() ? client.configs() : bases;

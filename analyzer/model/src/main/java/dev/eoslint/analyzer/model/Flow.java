@@ -57,9 +57,8 @@ public record Flow(
     return Stream.concat(
             claims.stream(), outputs.stream().flatMap(output -> output.confirmation().stream()))
         .map(Claim::fact)
-        .anyMatch(
-            fact ->
-                fact == Claim.Commit.IN_TRANSACTION || fact == Claim.Confirmation.IN_TRANSACTION);
+        .anyMatch(fact ->
+            fact == Claim.Commit.IN_TRANSACTION || fact == Claim.Confirmation.IN_TRANSACTION);
   }
 
   /** Returns whether it commits its offsets in a transaction, so that an abort repeats its work. */

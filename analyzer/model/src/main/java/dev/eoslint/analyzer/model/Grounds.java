@@ -225,17 +225,16 @@ public record Grounds(
         weaknesses,
         assumptions,
         gaps.stream()
-            .map(
-                it ->
-                    new Gap(
-                        it.doubt,
-                        it.site,
-                        it.reason,
-                        it.remedy,
-                        it.kind,
-                        it.advice,
-                        List.of(rules),
-                        it.subject))
+            .map(it ->
+                new Gap(
+                    it.doubt,
+                    it.site,
+                    it.reason,
+                    it.remedy,
+                    it.kind,
+                    it.advice,
+                    List.of(rules),
+                    it.subject))
             .toList());
   }
 
@@ -249,24 +248,22 @@ public record Grounds(
     return new Grounds(
         evidence.stream().map(it -> new Evidence(it.site, text.apply(it.text))).toList(),
         weaknesses.stream()
-            .map(
-                it ->
-                    new Weakness(
-                        it.harm, it.site, text.apply(it.text), it.counterexample.mapTexts(text)))
+            .map(it ->
+                new Weakness(
+                    it.harm, it.site, text.apply(it.text), it.counterexample.mapTexts(text)))
             .toList(),
         assumptions.stream().map(it -> new Assumption(it.site, text.apply(it.text))).toList(),
         gaps.stream()
-            .map(
-                it ->
-                    new Gap(
-                        it.doubt,
-                        it.site,
-                        text.apply(it.reason),
-                        text.apply(it.remedy),
-                        it.kind,
-                        it.advice.mapText(text),
-                        it.rules,
-                        it.subject))
+            .map(it ->
+                new Gap(
+                    it.doubt,
+                    it.site,
+                    text.apply(it.reason),
+                    text.apply(it.remedy),
+                    it.kind,
+                    it.advice.mapText(text),
+                    it.rules,
+                    it.subject))
             .toList());
   }
 }

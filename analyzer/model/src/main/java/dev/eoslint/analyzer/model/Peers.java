@@ -71,10 +71,9 @@ public final class Peers {
             .filter(write -> write.transactional() && write.naming() != Service.Naming.OPEN)
             .forEach(write -> add(writes, write.topic(), fact(write, write.site(), service, peer)));
         service.reads().stream()
-            .filter(
-                read ->
-                    read.isolation() == Service.Isolation.READ_UNCOMMITTED
-                        && read.naming() != Service.Naming.OPEN)
+            .filter(read ->
+                read.isolation() == Service.Isolation.READ_UNCOMMITTED
+                    && read.naming() != Service.Naming.OPEN)
             .forEach(read -> add(reads, read.topic(), fact(read, read.site(), service, peer)));
         service.ids().forEach(id -> add(ids, id.text(), fact(id, id.site(), service, peer)));
       }

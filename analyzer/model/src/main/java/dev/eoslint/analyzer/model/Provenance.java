@@ -46,10 +46,9 @@ public final class Provenance {
       TransactionalIdentity identity, ApplicationModule module, KafkaApplication application) {
     return isSameInEveryInstance(identity, module, application)
         && leavesOf(identity.value())
-            .anyMatch(
-                leaf ->
-                    leaf instanceof Value.External variable
-                        && namesGroup(variable, module, application));
+            .anyMatch(leaf ->
+                leaf instanceof Value.External variable
+                    && namesGroup(variable, module, application));
   }
 
   /** How an id compares between the instances of an application. */
@@ -87,20 +86,19 @@ public final class Provenance {
   private static boolean isSame(
       Value value, TransactionalIdentity identity, Predicate<Value.External> ofAllReplicas) {
     return leavesOf(value)
-        .allMatch(
-            leaf -> {
-              if (!(leaf instanceof Value.External variable)) {
-                return isComputedAlike(leaf);
-              }
-              // ${APP_NAME:${HOSTNAME}} differs as long as nobody sets it.
-              boolean sameByDefault =
-                  variable
-                      .defaultValue()
-                      .map(fallback -> isSame(fallback, identity, ofAllReplicas))
-                      .orElse(true);
-              return sameByDefault
-                  && (identity.keepsDefaultOf(variable.name()) || ofAllReplicas.test(variable));
-            });
+        .allMatch(leaf -> {
+          if (!(leaf instanceof Value.External variable)) {
+            return isComputedAlike(leaf);
+          }
+          // ${APP_NAME:${HOSTNAME}} differs as long as nobody sets it.
+          boolean sameByDefault =
+              variable
+                  .defaultValue()
+                  .map(fallback -> isSame(fallback, identity, ofAllReplicas))
+                  .orElse(true);
+          return sameByDefault
+              && (identity.keepsDefaultOf(variable.name()) || ofAllReplicas.test(variable));
+        });
   }
 
   /**
@@ -111,10 +109,9 @@ public final class Provenance {
       Value.External variable, ApplicationModule module, KafkaApplication application) {
     return application.deployments().stream()
             .filter(deployment -> deployment.module().filter(module::equals).isPresent())
-            .filter(
-                deployment ->
-                    variable.origins().stream()
-                        .anyMatch(origin -> origin.file().equals(deployment.site().file())))
+            .filter(deployment ->
+                variable.origins().stream()
+                    .anyMatch(origin -> origin.file().equals(deployment.site().file())))
             .mapToLong(Deployment::instances)
             .sum()
         > 1;

@@ -59,15 +59,14 @@ public record RuntimeFacts(
             .map(each -> new PeerEntry(each.folder(), each.path(), mapping.apply(each.site())))
             .toList(),
         configuration.stream()
-            .map(
-                each ->
-                    new Configuration(
-                        each.folder(),
-                        each.file(),
-                        each.key(),
-                        mapping.apply(each.site()),
-                        each.location(),
-                        each.environment()))
+            .map(each ->
+                new Configuration(
+                    each.folder(),
+                    each.file(),
+                    each.key(),
+                    mapping.apply(each.site()),
+                    each.location(),
+                    each.environment()))
             .toList());
   }
 

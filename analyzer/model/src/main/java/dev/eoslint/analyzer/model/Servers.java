@@ -58,10 +58,9 @@ public record Servers(List<String> addresses) {
   public boolean differFrom(Servers other) {
     return areKnownWith(other)
         && addresses.stream()
-            .allMatch(
-                one ->
-                    other.addresses.stream()
-                        .noneMatch(another -> perhapsSame(host(one), host(another))));
+            .allMatch(one ->
+                other.addresses.stream()
+                    .noneMatch(another -> perhapsSame(host(one), host(another))));
   }
 
   /** Returns whether both are known and have no address in common. */

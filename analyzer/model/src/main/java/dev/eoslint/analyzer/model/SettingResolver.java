@@ -71,20 +71,18 @@ public record SettingResolver(KafkaApplication application) {
       Optional<Consumer> source,
       Set<Doubt> ofOrigin) {
     return owner.configs().stream()
-        .map(
-            config -> {
-              Candidate alone = resolve(config, key, owner.creation(), () -> ofKafka.apply(config));
-              Set<Doubt> doubts = new HashSet<>(alone.doubts());
-              doubts.addAll(ofOrigin);
-              if (owner.leavesToProfiles(config, key)) {
-                doubts.add(
-                    isLeftToDeployedProfile(owner, config, key)
-                        ? Doubt.DEPLOYED_PROFILE
-                        : Doubt.DEVELOPMENT_PROFILE);
-              }
-              return new Candidate(
-                  config, alone.setting(), alone.text(), alone.site(), doubts, source);
-            });
+        .map(config -> {
+          Candidate alone = resolve(config, key, owner.creation(), () -> ofKafka.apply(config));
+          Set<Doubt> doubts = new HashSet<>(alone.doubts());
+          doubts.addAll(ofOrigin);
+          if (owner.leavesToProfiles(config, key)) {
+            doubts.add(
+                isLeftToDeployedProfile(owner, config, key)
+                    ? Doubt.DEPLOYED_PROFILE
+                    : Doubt.DEVELOPMENT_PROFILE);
+          }
+          return new Candidate(config, alone.setting(), alone.text(), alone.site(), doubts, source);
+        });
   }
 
   /**
@@ -170,9 +168,8 @@ public record SettingResolver(KafkaApplication application) {
 
   private List<Consumer> assumedSources(Consumer reader, String key) {
     return AssumedSettings.agreeingOn(key, reader, application).stream()
-        .filter(
-            each ->
-                AssumedSettings.areSearched(key, reader, application) || decides(each, reader, key))
+        .filter(each ->
+            AssumedSettings.areSearched(key, reader, application) || decides(each, reader, key))
         .toList();
   }
 

@@ -125,9 +125,8 @@ public enum SideWork {
   public static boolean areDeadLetters(List<Value> topics) {
     return !topics.isEmpty()
         && topics.stream()
-            .allMatch(
-                topic ->
-                    topic.textByDefault().filter(Guess.DEAD_LETTER_TOPIC::matches).isPresent());
+            .allMatch(topic ->
+                topic.textByDefault().filter(Guess.DEAD_LETTER_TOPIC::matches).isPresent());
   }
 
   /**

@@ -88,9 +88,8 @@ public record TransactionManagers(
   public boolean declareNoneForStore() {
     return store != Store.NONE
         && beans.stream()
-            .allMatch(
-                bean ->
-                    bean.kind() == Kind.KAFKA || bean.foreign() || bean.declaration().isEmpty());
+            .allMatch(bean ->
+                bean.kind() == Kind.KAFKA || bean.foreign() || bean.declaration().isEmpty());
   }
 
   /**

@@ -283,11 +283,10 @@ public sealed interface Value {
           alternatives.add(alternative);
         } else if (!Provenance.isComputedAlike(alternative)) {
           // A counter on one path and anything on another is anything.
-          alternatives.replaceAll(
-              known ->
-                  known.sameMeaning(alternative) && Provenance.hasCommonPart(known)
-                      ? alternative
-                      : known);
+          alternatives.replaceAll(known ->
+              known.sameMeaning(alternative) && Provenance.hasCommonPart(known)
+                  ? alternative
+                  : known);
         }
       }
     }

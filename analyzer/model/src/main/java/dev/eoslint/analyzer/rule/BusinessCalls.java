@@ -39,22 +39,20 @@ public final class BusinessCalls {
     return effect
         .site()
         .library()
-        .flatMap(
-            jar ->
-                effect.path().stream()
-                    .filter(step -> step.site().library().isEmpty())
-                    .reduce((outer, inner) -> inner))
+        .flatMap(jar ->
+            effect.path().stream()
+                .filter(step -> step.site().library().isEmpty())
+                .reduce((outer, inner) -> inner))
         .map(CallStep::description)
         .filter(methodsOn(effect)::contains);
   }
 
   private static List<String> methodsOn(Effect effect) {
     return SideWork.namesOnPath(effect.path(), effect.site()).stream()
-        .filter(
-            name ->
-                name.contains(".")
-                    && name.chars()
-                        .allMatch(each -> each == '.' || Character.isJavaIdentifierPart(each)))
+        .filter(name ->
+            name.contains(".")
+                && name.chars()
+                    .allMatch(each -> each == '.' || Character.isJavaIdentifierPart(each)))
         .toList();
   }
 }

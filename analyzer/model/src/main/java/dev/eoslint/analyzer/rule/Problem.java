@@ -178,17 +178,15 @@ public record Problem(
 
   /** Returns this problem with one more circumstance. */
   public Problem withCircumstance(Circumstance added) {
-    return with(
-        copy ->
-            copy.circumstances = Stream.concat(circumstances.stream(), Stream.of(added)).toList());
+    return with(copy ->
+        copy.circumstances = Stream.concat(circumstances.stream(), Stream.of(added)).toList());
   }
 
   /** Returns this problem with its fix as code. */
   public Problem withSnippet(FixDetails.Snippet code) {
-    return with(
-        copy ->
-            copy.fixDetails =
-                new FixDetails(Optional.of(code), fixDetails.cause(), fixDetails.place()));
+    return with(copy ->
+        copy.fixDetails =
+            new FixDetails(Optional.of(code), fixDetails.cause(), fixDetails.place()));
   }
 
   /**
@@ -196,10 +194,9 @@ public record Problem(
    * stays a finding of its own.
    */
   public Problem printedUnder(FixDetails.Cause cause) {
-    return with(
-        copy ->
-            copy.fixDetails =
-                new FixDetails(fixDetails.snippet(), Optional.of(cause), fixDetails.place()));
+    return with(copy ->
+        copy.fixDetails =
+            new FixDetails(fixDetails.snippet(), Optional.of(cause), fixDetails.place()));
   }
 
   /** Returns this problem as a part of the review of a listener. */

@@ -33,14 +33,13 @@ public record SuggestedFix(
     return candidates.stream()
         .filter(candidate -> candidate.answered(Answer.FAILS).isEmpty())
         .findFirst()
-        .map(
-            candidate ->
-                new SuggestedFix(
-                    textOf(candidate),
-                    candidate
-                        .java()
-                        .map(code -> FixDetails.Snippet.java(code).calling(candidate.inbox())),
-                    Optional.empty()))
+        .map(candidate ->
+            new SuggestedFix(
+                textOf(candidate),
+                candidate
+                    .java()
+                    .map(code -> FixDetails.Snippet.java(code).calling(candidate.inbox())),
+                Optional.empty()))
         .orElseGet(() -> of(goal));
   }
 

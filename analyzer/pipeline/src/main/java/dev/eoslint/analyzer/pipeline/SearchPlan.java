@@ -86,13 +86,11 @@ final class SearchPlan {
 
   private Set<Site> callsInTransactions() {
     return flows.stream()
-        .flatMap(
-            code ->
-                code.events(
-                    event ->
-                        event.isWorkOrUnseenWork()
-                            && !event.isSend()
-                            && (code.isTransactional() || FlowTraits.isOfTransaction(event))))
+        .flatMap(code ->
+            code.events(event ->
+                event.isWorkOrUnseenWork()
+                    && !event.isSend()
+                    && (code.isTransactional() || FlowTraits.isOfTransaction(event))))
         .map(Event::site)
         .collect(Collectors.toSet());
   }

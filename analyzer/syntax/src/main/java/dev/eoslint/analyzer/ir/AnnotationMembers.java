@@ -31,11 +31,10 @@ public final class AnnotationMembers {
   public static Stream<Expression> elements(Annotation annotation, String... members) {
     return Stream.of(members)
         .flatMap(member -> annotation.member(member).stream())
-        .flatMap(
-            value ->
-                value instanceof Expression.ArrayCreation array
-                    ? array.elements().stream()
-                    : Stream.of(value));
+        .flatMap(value ->
+            value instanceof Expression.ArrayCreation array
+                ? array.elements().stream()
+                : Stream.of(value));
   }
 
   /** The front end represents a nested annotation as a creation with assignments as arguments. */

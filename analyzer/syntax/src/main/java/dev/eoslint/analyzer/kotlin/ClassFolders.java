@@ -58,10 +58,9 @@ final class ClassFolders {
   static List<Path> defaultsOf(Path module, Optional<Path> output) {
     return Stream.concat(
             output.stream()
-                .flatMap(
-                    folder ->
-                        DEFAULTS.stream()
-                            .map(each -> folder.resolve(each.substring(each.indexOf('/') + 1)))),
+                .flatMap(folder ->
+                    DEFAULTS.stream()
+                        .map(each -> folder.resolve(each.substring(each.indexOf('/') + 1)))),
             DEFAULTS.stream().map(module::resolve))
         .toList();
   }
@@ -76,13 +75,12 @@ final class ClassFolders {
    */
   List<Collection<List<ClassFile>>> inPackage(String packageFolder) {
     return folders.stream()
-        .map(
-            folder ->
-                listings
-                    .computeIfAbsent(
-                        FileNames.resolve(folder, packageFolder),
-                        absolute -> list(absolute, packageFolder))
-                    .values())
+        .map(folder ->
+            listings
+                .computeIfAbsent(
+                    FileNames.resolve(folder, packageFolder),
+                    absolute -> list(absolute, packageFolder))
+                .values())
         .toList();
   }
 

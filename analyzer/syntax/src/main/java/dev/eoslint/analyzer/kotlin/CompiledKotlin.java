@@ -71,10 +71,8 @@ public final class CompiledKotlin {
       Map<String, ClassFolders> folders = new TreeMap<>();
       byModule
           .keySet()
-          .forEach(
-              module ->
-                  folders.put(
-                      module, new ClassFolders(locations.foldersOf(kotlin.folderOf(module)))));
+          .forEach(module ->
+              folders.put(module, new ClassFolders(locations.foldersOf(kotlin.folderOf(module)))));
       byModule.forEach((module, files) -> kotlin.readModule(module, files, folders));
     }
     return kotlin;
@@ -84,19 +82,18 @@ public final class CompiledKotlin {
   public static List<Path> classFiles(Project project, ClassLocations locations) {
     List<Path> all = new ArrayList<>();
     filesByModule(project)
-        .forEach(
-            (module, files) -> {
-              ClassFolders folders =
-                  new ClassFolders(
-                      locations.foldersOf(FileNames.resolve(project.sources().root(), module)));
-              files.stream()
-                  .map(file -> project.sources().derived(file, KotlinText.OF_FILE).packageFolder())
-                  .distinct()
-                  .flatMap(name -> folders.inPackage(name).stream())
-                  .flatMap(Collection::stream)
-                  .flatMap(List::stream)
-                  .forEach(file -> all.add(file.location()));
-            });
+        .forEach((module, files) -> {
+          ClassFolders folders =
+              new ClassFolders(
+                  locations.foldersOf(FileNames.resolve(project.sources().root(), module)));
+          files.stream()
+              .map(file -> project.sources().derived(file, KotlinText.OF_FILE).packageFolder())
+              .distinct()
+              .flatMap(name -> folders.inPackage(name).stream())
+              .flatMap(Collection::stream)
+              .flatMap(List::stream)
+              .forEach(file -> all.add(file.location()));
+        });
     return all;
   }
 
@@ -167,12 +164,11 @@ public final class CompiledKotlin {
     List<Build> builds = new ArrayList<>();
     for (Collection<List<ClassFile>> folder : folders) {
       Map<KotlinClass, Path> classes = new LinkedHashMap<>();
-      folder.forEach(
-          files ->
-              cache
-                  .get(files, context)
-                  .filter(type -> type.sourceFile().equals(Folders.name(source.path())))
-                  .ifPresent(type -> classes.put(type, files.get(0).location())));
+      folder.forEach(files ->
+          cache
+              .get(files, context)
+              .filter(type -> type.sourceFile().equals(Folders.name(source.path())))
+              .ifPresent(type -> classes.put(type, files.get(0).location())));
       if (!classes.isEmpty()) {
         List<Path> written = List.copyOf(classes.values());
         // Maven keeps the class of a declaration that has been removed from the file.
@@ -182,13 +178,11 @@ public final class CompiledKotlin {
                 .collect(Collectors.toSet());
         classes
             .entrySet()
-            .removeIf(
-                each ->
-                    !declared.contains(Folders.name(each.getKey().name()))
-                        && written.stream()
-                            .anyMatch(
-                                other ->
-                                    Disk.isOlder(each.getValue(), other, Duration.ofSeconds(2))));
+            .removeIf(each ->
+                !declared.contains(Folders.name(each.getKey().name()))
+                    && written.stream()
+                        .anyMatch(
+                            other -> Disk.isOlder(each.getValue(), other, Duration.ofSeconds(2))));
         builds.add(new Build(List.copyOf(classes.keySet()), written));
       }
     }
@@ -249,25 +243,21 @@ public final class CompiledKotlin {
               ClassPathAdvice.NONE,
               /* headline= */ false));
     }
-    byJavaPath.forEach(
-        (path, type) -> {
-          if (needed.contains(path)) {
-            Translation java = type.translation();
-            if (java.java().isEmpty()) {
-              gaps.add(unreadable(Site.startOf(sourceOf(path)), "a class in this file"));
-            }
-            java.unreadLines()
-                .forEach(
-                    line ->
-                        gaps.add(
-                            unreadable(
-                                new Site(sourceOf(path), line, 1, line, 1), "this function")));
-            if (sources.file(sourceOf(path)).filter(SourceFile::matters).isPresent()) {
-              java.flowLines()
-                  .forEach(line -> gaps.add(flowAt(new Site(sourceOf(path), line, 1, line, 1))));
-            }
-          }
-        });
+    byJavaPath.forEach((path, type) -> {
+      if (needed.contains(path)) {
+        Translation java = type.translation();
+        if (java.java().isEmpty()) {
+          gaps.add(unreadable(Site.startOf(sourceOf(path)), "a class in this file"));
+        }
+        java.unreadLines()
+            .forEach(line ->
+                gaps.add(unreadable(new Site(sourceOf(path), line, 1, line, 1), "this function")));
+        if (sources.file(sourceOf(path)).filter(SourceFile::matters).isPresent()) {
+          java.flowLines()
+              .forEach(line -> gaps.add(flowAt(new Site(sourceOf(path), line, 1, line, 1))));
+        }
+      }
+    });
     return gaps;
   }
 
@@ -297,11 +287,10 @@ public final class CompiledKotlin {
     }
     Map<String, Positions> positions = new HashMap<>();
     Map<String, SourceFile> byPackagePath = new HashMap<>();
-    byJavaPath.forEach(
-        (path, type) ->
-            byPackagePath.put(
-                Folders.beforeName(type.name()) + type.sourceFile(),
-                sources.file(sourceOf(path)).orElseThrow()));
+    byJavaPath.forEach((path, type) ->
+        byPackagePath.put(
+            Folders.beforeName(type.name()) + type.sourceFile(),
+            sources.file(sourceOf(path)).orElseThrow()));
     Function<SourceFile, KotlinText> outline = file -> sources.derived(file, KotlinText.OF_FILE);
     Function<String, Positions> positionsIn =
         path ->

@@ -48,12 +48,8 @@ final class DeclarationPositions {
   /** Returns the Kotlin for a declaration, its name, or anything in an annotation. */
   Optional<Site> of(Site site) {
     return Optional.ofNullable(ranges.get(site))
-        .or(
-            () ->
-                annotations.stream()
-                    .filter(each -> each.contains(site))
-                    .findFirst()
-                    .map(ranges::get));
+        .or(() ->
+            annotations.stream().filter(each -> each.contains(site)).findFirst().map(ranges::get));
   }
 
   /** Returns the start of the innermost declaration around a site. */
@@ -62,14 +58,13 @@ final class DeclarationPositions {
         .filter(range -> range.contains(site))
         .reduce((outer, inner) -> inner)
         .map(ranges::get)
-        .map(
-            range ->
-                new Site(
-                    range.file(),
-                    range.startLine(),
-                    range.startColumn(),
-                    range.startLine(),
-                    range.startColumn()))
+        .map(range ->
+            new Site(
+                range.file(),
+                range.startLine(),
+                range.startColumn(),
+                range.startLine(),
+                range.startColumn()))
         .orElse(Site.startOf(text.path()));
   }
 
@@ -102,19 +97,14 @@ final class DeclarationPositions {
         Stream.concat(
                 named(method.name(), owner),
                 kotlin.declarations().stream()
-                    .filter(
-                        each ->
-                            each.name().equalsIgnoreCase(property)
-                                && owner.holds(each.nameStart())))
+                    .filter(each ->
+                        each.name().equalsIgnoreCase(property) && owner.holds(each.nameStart())))
             .max(
-                Comparator.comparing(
-                    (Declaration each) ->
-                        lines.stream()
-                            .filter(
-                                line ->
-                                    line >= text.lineOf(each.start())
-                                        && line <= text.lineOf(each.end()))
-                            .count()))
+                Comparator.comparing((Declaration each) ->
+                    lines.stream()
+                        .filter(line ->
+                            line >= text.lineOf(each.start()) && line <= text.lineOf(each.end()))
+                        .count()))
             .orElse(owner);
     add(method.site(), method.nameSite(), method.annotations(), found);
     for (Variable parameter : method.parameters()) {

@@ -94,12 +94,11 @@ public final class KotlinText {
   public String withoutComments(int start, int end) {
     StringBuilder part = new StringBuilder(text.content().substring(start, end));
     comments()
-        .forEach(
-            (from, to) -> {
-              if (from >= start && to <= end) {
-                part.replace(from - start, to - start, " ".repeat(to - from));
-              }
-            });
+        .forEach((from, to) -> {
+          if (from >= start && to <= end) {
+            part.replace(from - start, to - start, " ".repeat(to - from));
+          }
+        });
     return part.toString();
   }
 
@@ -148,14 +147,13 @@ public final class KotlinText {
     return DECLARATION
         .matcher(code)
         .results()
-        .map(
-            found ->
-                new Declaration(
-                    Objects.requireNonNullElse(found.group(1), found.group(2)),
-                    found.group(3).replace("`", ""),
-                    startOf(found.start()),
-                    found.start(3),
-                    Math.max(found.end(), endOf(found.start()))))
+        .map(found ->
+            new Declaration(
+                Objects.requireNonNullElse(found.group(1), found.group(2)),
+                found.group(3).replace("`", ""),
+                startOf(found.start()),
+                found.start(3),
+                Math.max(found.end(), endOf(found.start()))))
         .toList();
   }
 

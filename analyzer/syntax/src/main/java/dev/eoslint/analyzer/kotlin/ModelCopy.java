@@ -101,13 +101,12 @@ final class ModelCopy {
           parts.stream().filter(Site.class::isInstance).map(Site.class::cast).toList();
       return constructor.newInstance(
           parts.stream()
-              .map(
-                  part ->
-                      part == null
-                          ? null
-                          : part instanceof String text && places.size() == 1
-                              ? textsAt.apply(places.get(0), of(text))
-                              : of(part))
+              .map(part ->
+                  part == null
+                      ? null
+                      : part instanceof String text && places.size() == 1
+                          ? textsAt.apply(places.get(0), of(text))
+                          : of(part))
               .toArray());
     } catch (ReflectiveOperationException refused) {
       throw new IllegalStateException("Cannot copy " + record.getClass().getName(), refused);

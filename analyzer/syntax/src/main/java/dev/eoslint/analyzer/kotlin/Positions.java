@@ -75,17 +75,15 @@ final class Positions {
   String withKotlinCalls(Site site, String text) {
     return STAND_IN
         .matcher(text)
-        .replaceAll(
-            call ->
-                Matcher.quoteReplacement(
-                    anchorsIn(site).stream()
-                        .filter(
-                            anchor ->
-                                anchor.javaWord().equals(call.group(1))
-                                    && !anchor.kotlinWord().equals(anchor.javaWord()))
-                        .map(Anchor::kotlinWord)
-                        .findFirst()
-                        .orElse(call.group())));
+        .replaceAll(call ->
+            Matcher.quoteReplacement(
+                anchorsIn(site).stream()
+                    .filter(anchor ->
+                        anchor.javaWord().equals(call.group(1))
+                            && !anchor.kotlinWord().equals(anchor.javaWord()))
+                    .map(Anchor::kotlinWord)
+                    .findFirst()
+                    .orElse(call.group())));
   }
 
   private List<Anchor> anchorsIn(Site site) {
@@ -115,9 +113,8 @@ final class Positions {
         named.isEmpty()
             ? lines.find(code, whole.startLine()).stream().toList()
             : visible.stream()
-                .flatMap(
-                    anchor ->
-                        lines.find(anchor.kotlinWord(), lines.of(anchor).orElseThrow()).stream())
+                .flatMap(anchor ->
+                    lines.find(anchor.kotlinWord(), lines.of(anchor).orElseThrow()).stream())
                 .toList();
     if (found.isEmpty()) {
       return Optional.of(whole);
@@ -202,13 +199,12 @@ final class Positions {
       int start = text.offset(line, 1);
       int end = text.offset(line, text.line(line).length() + 1);
       return spellings(word)
-          .flatMap(
-              spelling ->
-                  spelling
-                      .matcher(word.startsWith("\"") ? text.content() : file.code())
-                      .region(start, end)
-                      .results()
-                      .limit(1))
+          .flatMap(spelling ->
+              spelling
+                  .matcher(word.startsWith("\"") ? text.content() : file.code())
+                  .region(start, end)
+                  .results()
+                  .limit(1))
           .findFirst();
     }
   }
@@ -226,9 +222,8 @@ final class Positions {
           Pattern.compile("(?i)\\b" + word.replace("\"", "").replaceAll("\\W", "_") + "\\w*+"));
     }
     return Stream.concat(Stream.of(word), BeanProperties.ofAccessor(word).stream())
-        .map(
-            name ->
-                Pattern.compile(
-                    "(?<!\\w)" + Pattern.quote(name.replaceFirst("(?<=.)[-$].*", "")) + "(?!\\w)"));
+        .map(name ->
+            Pattern.compile(
+                "(?<!\\w)" + Pattern.quote(name.replaceFirst("(?<=.)[-$].*", "")) + "(?!\\w)"));
   }
 }

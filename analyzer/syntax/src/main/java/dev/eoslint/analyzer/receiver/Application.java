@@ -75,11 +75,10 @@ record Application(
         .files()
         .of(parts)
         .filter(file -> !file.test() && !file.isInLibrary())
-        .filter(
-            file ->
-                isCode(file)
-                    || ("/" + file.path()).contains("/src/")
-                    || SETTINGS_FILE.matcher(file.name()).matches());
+        .filter(file ->
+            isCode(file)
+                || ("/" + file.path()).contains("/src/")
+                || SETTINGS_FILE.matcher(file.name()).matches());
   }
 
   static boolean isCode(SourceFile file) {

@@ -64,10 +64,9 @@ record BoundHeaders(List<String> names, boolean hasRequest) {
                 declarations.stream(),
                 type.allMethods()
                     .filter(method -> method.declaration().hasAnnotation("ModelAttribute")))
-            .flatMap(
-                method ->
-                    method.declaration().parameters().stream()
-                        .map(each -> new Input(each, method.owner())));
+            .flatMap(method ->
+                method.declaration().parameters().stream()
+                    .map(each -> new Input(each, method.owner())));
     Stream<Input> fields =
         type.lineage().stream()
             .flatMap(TypeSymbol::declaredFields)

@@ -41,10 +41,9 @@ record Gateways(Repository repository, List<Application> applications, List<Sour
     Modules modules = repository.modules();
     List<Application> applications =
         modules.all().stream()
-            .filter(
-                module ->
-                    modules.dependenciesOf(module).artifacts().stream()
-                        .anyMatch(artifact -> LIBRARIES.stream().anyMatch(artifact::contains)))
+            .filter(module ->
+                modules.dependenciesOf(module).artifacts().stream()
+                    .anyMatch(artifact -> LIBRARIES.stream().anyMatch(artifact::contains)))
             .map(module -> Application.of(module, repository))
             .toList();
     SourceTree sources = repository.sources();

@@ -55,11 +55,10 @@ record HeaderUses(Application application) {
     }
     List<SourceFile> readers = serverCode().filter(file -> readsFor(endpoint, file)).toList();
     return naming(header.exact())
-        .anyMatch(
-            file ->
-                !Application.isCode(file)
-                    || readers.contains(file)
-                    || readers.stream().anyMatch(reader -> holds(reader, typeOf(file))));
+        .anyMatch(file ->
+            !Application.isCode(file)
+                || readers.contains(file)
+                || readers.stream().anyMatch(reader -> holds(reader, typeOf(file))));
   }
 
   /** The code of a controller only sees the request of an endpoint that hands it over. */
@@ -92,11 +91,10 @@ record HeaderUses(Application application) {
         naming(literal).findAny().isPresent()
             ? Stream.empty()
             : serverCode()
-                .filter(
-                    file ->
-                        !holds(file, ENDPOINTS)
-                            && holds(file, READS_HEADER)
-                            && holds(file, header.spellings()));
+                .filter(file ->
+                    !holds(file, ENDPOINTS)
+                        && holds(file, READS_HEADER)
+                        && holds(file, header.spellings()));
     return Stream.concat(
             naming(header.exact())
                 .filter(file -> !holds(file, ENDPOINTS) || holds(file, inOwnAnnotation)),

@@ -114,18 +114,17 @@ final class HttpEndpoints {
                   .map(it -> it.type().simpleName())
                   .toList();
       verbsOf(method, spring)
-          .ifPresent(
-              verbs ->
-                  bySignature.putIfAbsent(
-                      signature,
-                      new HttpEndpoint(
-                          type.displayName() + "." + name,
-                          implementationOf(method, type).declaration().nameSite(),
-                          verbs,
-                          pathsOf(method, mapping, prefixes),
-                          BoundHeaders.of(
-                              List.of(method, implementationOf(method, type)), type, application),
-                          application)));
+          .ifPresent(verbs ->
+              bySignature.putIfAbsent(
+                  signature,
+                  new HttpEndpoint(
+                      type.displayName() + "." + name,
+                      implementationOf(method, type).declaration().nameSite(),
+                      verbs,
+                      pathsOf(method, mapping, prefixes),
+                      BoundHeaders.of(
+                          List.of(method, implementationOf(method, type)), type, application),
+                      application)));
     }
     return bySignature.values().stream();
   }

@@ -89,10 +89,9 @@ public final class RepositoryReceivers implements KeyReceivers {
     boolean holdsCall = receiver.parts().contains(repository.modules().owning(request.file()));
     boolean boundElsewhere =
         endpoints.get().stream()
-            .anyMatch(
-                other ->
-                    other.application().mains().equals(receiver.mains())
-                        && other.headers().include(header));
+            .anyMatch(other ->
+                other.application().mains().equals(receiver.mains())
+                    && other.headers().include(header));
     // The sending code and other endpoints name the header for their own use.
     Optional<String> naming =
         holdsCall || boundElsewhere ? Optional.empty() : uses.otherNaming(header);
@@ -105,10 +104,9 @@ public final class RepositoryReceivers implements KeyReceivers {
             .or(() -> naming)
             .or(() -> gateways.get().before(endpoint, header, address))
             .or(() -> UnknownLibraries.of(receiver))
-            .or(
-                () ->
-                    Optional.of("its host is not known, so it may go to another service")
-                        .filter(any -> mayGoElsewhere));
+            .or(() ->
+                Optional.of("its host is not known, so it may go to another service")
+                    .filter(any -> mayGoElsewhere));
     return Optional.of(
         new Reception(
             endpoint.name(),

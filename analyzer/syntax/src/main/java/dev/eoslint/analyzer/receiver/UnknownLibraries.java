@@ -35,10 +35,9 @@ final class UnknownLibraries {
         .filter(artifact -> !isHarmless(artifact))
         .min(Comparator.naturalOrder())
         .map("its library '%s' is not read"::formatted)
-        .or(
-            () ->
-                Optional.of("its build files do not show all its libraries")
-                    .filter(any -> !builds.stream().allMatch(it -> isSeen(it, application))));
+        .or(() ->
+            Optional.of("its build files do not show all its libraries")
+                .filter(any -> !builds.stream().allMatch(it -> isSeen(it, application))));
   }
 
   private static boolean isHarmless(String artifact) {

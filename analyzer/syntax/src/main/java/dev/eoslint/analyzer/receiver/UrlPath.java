@@ -31,10 +31,9 @@ record UrlPath(List<String> segments) {
     return segments.size() == mapping.segments.size()
         && !mapping.isOnlyVariables()
         && IntStream.range(0, segments.size())
-            .allMatch(
-                index ->
-                    isVariable(mapping.segments.get(index))
-                        || mapping.segments.get(index).equals(segments.get(index)));
+            .allMatch(index ->
+                isVariable(mapping.segments.get(index))
+                    || mapping.segments.get(index).equals(segments.get(index)));
   }
 
   /** Returns whether it matches {@code mapping} after a prefix such as "/api/v1". */

@@ -55,12 +55,11 @@ final class AnonymousClasses {
         .filter(type -> type.outer().isEmpty())
         .flatMap(type -> type.find(Expression.Creation.class))
         .flatMap(creation -> creation.body().stream())
-        .forEach(
-            body ->
-                all.stream()
-                    .filter(type -> type.declaration().site().contains(body.site()))
-                    .reduce((outer, inner) -> inner)
-                    .ifPresent(outer -> all.add(outer.inner(body))));
+        .forEach(body ->
+            all.stream()
+                .filter(type -> type.declaration().site().contains(body.site()))
+                .reduce((outer, inner) -> inner)
+                .ifPresent(outer -> all.add(outer.inner(body))));
     return all.subList(named.size(), all.size());
   }
 }

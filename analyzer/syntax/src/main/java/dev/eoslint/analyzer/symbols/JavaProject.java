@@ -138,10 +138,9 @@ public final class JavaProject {
     return files.stream()
         .flatMap(file -> typesIn(file).stream())
         .filter(type -> type.outer().isEmpty())
-        .flatMap(
-            type ->
-                TreeWalk.find(Expression.class, type.declaration())
-                    .map(code -> new TypedExpression(code, type)));
+        .flatMap(type ->
+            TreeWalk.find(Expression.class, type.declaration())
+                .map(code -> new TypedExpression(code, type)));
   }
 
   /**
@@ -237,14 +236,12 @@ public final class JavaProject {
         new Reference(simpleName, folder),
         unknown ->
             sources.javaFilesPerhapsContaining(simpleName).stream()
-                .filter(
-                    file ->
-                        Folders.beforeName(file.path()).equals(folder)
-                            && packageOf(file).equals(user.packageName()))
-                .filter(
-                    file ->
-                        frontend.declarations(file).types().stream()
-                            .anyMatch(header -> header.name().equals(simpleName)))
+                .filter(file ->
+                    Folders.beforeName(file.path()).equals(folder)
+                        && packageOf(file).equals(user.packageName()))
+                .filter(file ->
+                    frontend.declarations(file).types().stream()
+                        .anyMatch(header -> header.name().equals(simpleName)))
                 .flatMap(file -> typesIn(file).stream())
                 .filter(
                     type -> type.outer().isEmpty() && type.declaration().name().equals(simpleName))

@@ -127,11 +127,8 @@ final class LocalBindings {
           });
       attempt
           .handlers()
-          .forEach(
-              each ->
-                  scoped(
-                      List.of(create(parameterOf(each), null, null)),
-                      () -> statement(each.body())));
+          .forEach(each ->
+              scoped(List.of(create(parameterOf(each), null, null)), () -> statement(each.body())));
       attempt.finallyBlock().ifPresent(this::statement);
     } else if (code instanceof Statement.Labeled labeled) {
       statement(labeled.body());

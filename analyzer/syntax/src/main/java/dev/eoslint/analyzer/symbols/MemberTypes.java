@@ -11,9 +11,8 @@ public final class MemberTypes {
   public static Optional<JavaType> ofField(JavaType owner, String name) {
     return owner.declaration().stream()
         .flatMap(type -> type.ancestry().stream())
-        .flatMap(
-            type ->
-                type.declaration().field(name).map(field -> type.resolve(field.type())).stream())
+        .flatMap(type ->
+            type.declaration().field(name).map(field -> type.resolve(field.type())).stream())
         .findFirst()
         .filter(MemberTypes::hasBehavior);
   }

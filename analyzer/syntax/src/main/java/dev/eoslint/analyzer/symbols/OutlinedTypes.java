@@ -43,16 +43,13 @@ final class OutlinedTypes {
     Optional<JavaFile> declaring = outlines.declaring(origin, name);
     declaring.ifPresent(file -> paths.add(file.path()));
     return declaring
-        .flatMap(
-            file ->
-                file.types().stream()
-                    .filter(type -> type.name().equals(simpleName))
-                    .findFirst()
-                    .map(type -> TypeSymbol.outline(project, file, type)))
-        .or(
-            () ->
-                find(origin, name.substring(0, dot))
-                    .flatMap(outer -> outer.memberType(simpleName)));
+        .flatMap(file ->
+            file.types().stream()
+                .filter(type -> type.name().equals(simpleName))
+                .findFirst()
+                .map(type -> TypeSymbol.outline(project, file, type)))
+        .or(() ->
+            find(origin, name.substring(0, dot)).flatMap(outer -> outer.memberType(simpleName)));
   }
 
   boolean has(JavaFile file) {

@@ -40,12 +40,9 @@ final class Overloads {
             .sorted(
                 Comparator.comparing(
                     each -> each.owner().isInterface() && each.declaration().body().isEmpty()))
-            .filter(
-                each ->
-                    signatures.add(
-                        each.parameterTypes()
-                            .map(type -> type.name() + type.arrayDepth())
-                            .toList()))
+            .filter(each ->
+                signatures.add(
+                    each.parameterTypes().map(type -> type.name() + type.arrayDepth()).toList()))
             .toList();
     if (distinct.size() < 2) {
       return distinct;

@@ -60,10 +60,9 @@ final class Resolver {
     } else if (expression instanceof Expression.Creation made) {
       List<MethodSymbol> constructors =
           classAround(code).resolve(made.type()).symbol().stream()
-              .flatMap(
-                  type ->
-                      type.declaredMethods(
-                          each -> each.isConstructor() && each.accepts(made.arguments().size())))
+              .flatMap(type ->
+                  type.declaredMethods(
+                      each -> each.isConstructor() && each.accepts(made.arguments().size())))
               .toList();
       return new Resolution<>(
           narrowed(constructors, code, made.arguments(), 0), !constructors.isEmpty());
@@ -95,13 +94,10 @@ final class Resolver {
     boolean injected = !declared.isFinal() && !declared.annotations().isEmpty();
     Stream<TypedExpression> near =
         owner.file().types().stream()
-            .flatMap(
-                type ->
-                    TreeWalk.find(Expression.class, type)
-                        .map(
-                            code ->
-                                new TypedExpression(
-                                    code, owner.project().topLevel(owner.file(), type))));
+            .flatMap(type ->
+                TreeWalk.find(Expression.class, type)
+                    .map(code ->
+                        new TypedExpression(code, owner.project().topLevel(owner.file(), type))));
     List<SourceFile> others =
         confined || injected
             ? List.of()
@@ -129,12 +125,11 @@ final class Resolver {
       return Resolution.of(
           localOf(code)
               .<VariableSymbol>map(local -> local)
-              .or(
-                  () ->
-                      classAround(code)
-                          .ownersOf(name.identifier())
-                          .flatMap(type -> type.field(name.identifier()).stream())
-                          .findFirst()),
+              .or(() ->
+                  classAround(code)
+                      .ownersOf(name.identifier())
+                      .flatMap(type -> type.field(name.identifier()).stream())
+                      .findFirst()),
           true);
     }
     return Resolution.unknown();
@@ -148,11 +143,10 @@ final class Resolver {
       int steps) {
     Stream<TypeSymbol> owners =
         receiver
-            .map(
-                known ->
-                    known.stream()
-                        .filter(type -> type.arrayDepth() == 0)
-                        .flatMap(type -> type.symbol().stream()))
+            .map(known ->
+                known.stream()
+                    .filter(type -> type.arrayDepth() == 0)
+                    .flatMap(type -> type.symbol().stream()))
             .orElseGet(() -> classAround(code).ownersOf(call.name()));
     boolean complete =
         receiver.map(Resolution::complete).orElse(true) && !INHERITED.contains(call.name());

@@ -67,18 +67,14 @@ final class Scopes {
       declared.initialisers().stream()
           .map(TypeDeclaration.Initialiser::body)
           .filter(block -> block.site().contains(site))
-          .forEach(
-              block ->
-                  found.add(
-                      byMember.computeIfAbsent(block, first -> LocalBindings.of(block, type))));
+          .forEach(block ->
+              found.add(byMember.computeIfAbsent(block, first -> LocalBindings.of(block, type))));
       declared
           .initialValues()
           .flatMap(value -> TreeParts.of(value).stream())
           .filter(value -> value.site().contains(site))
-          .forEach(
-              value ->
-                  found.add(
-                      byMember.computeIfAbsent(value, first -> LocalBindings.of(value, type))));
+          .forEach(value ->
+              found.add(byMember.computeIfAbsent(value, first -> LocalBindings.of(value, type))));
     }
     return found;
   }

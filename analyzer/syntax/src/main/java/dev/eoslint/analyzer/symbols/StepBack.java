@@ -88,19 +88,16 @@ public final class StepBack {
   /** Returns the {@code x} of {@code topic()}, for {@code private String topic() { return x; }}. */
   public static Optional<TypedExpression> toImmediateResult(TypedExpression call) {
     return call.ownCallees().stream()
-        .filter(
-            helper ->
-                call.receiver().isEmpty()
-                    && call.expression().arguments().isEmpty()
-                    && call.in().runsOnly(helper))
-        .flatMap(
-            helper ->
-                helper.declaration().body().stream()
-                    .flatMap(body -> body.statements().stream().limit(1))
-                    .flatMap(
-                        first ->
-                            resultsIn(first, helper.owner())
-                                .filter(any -> first instanceof Statement.Return)))
+        .filter(helper ->
+            call.receiver().isEmpty()
+                && call.expression().arguments().isEmpty()
+                && call.in().runsOnly(helper))
+        .flatMap(helper ->
+            helper.declaration().body().stream()
+                .flatMap(body -> body.statements().stream().limit(1))
+                .flatMap(first ->
+                    resultsIn(first, helper.owner())
+                        .filter(any -> first instanceof Statement.Return)))
         .findFirst();
   }
 }

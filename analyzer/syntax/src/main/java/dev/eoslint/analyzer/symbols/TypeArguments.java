@@ -24,12 +24,11 @@ public final class TypeArguments {
   public static JavaType seenFrom(JavaType object, TypeSymbol declaring, JavaType written) {
     return object
         .symbol()
-        .map(
-            type ->
-                substitute(
-                    seenFrom(type, declaring, written),
-                    type.declaration().typeParameters(),
-                    object.arguments()))
+        .map(type ->
+            substitute(
+                seenFrom(type, declaring, written),
+                type.declaration().typeParameters(),
+                object.arguments()))
         .orElse(written);
   }
 
@@ -37,11 +36,10 @@ public final class TypeArguments {
   public static Stream<JavaType> unreadParentsOf(JavaType type) {
     return type.symbol().stream()
         .flatMap(own -> own.lineage().stream())
-        .flatMap(
-            owner ->
-                owner.superTypes().stream()
-                    .filter(parent -> parent.symbol().isEmpty())
-                    .map(parent -> seenFrom(type, owner, parent)));
+        .flatMap(owner ->
+            owner.superTypes().stream()
+                .filter(parent -> parent.symbol().isEmpty())
+                .map(parent -> seenFrom(type, owner, parent)));
   }
 
   /** Returns whether an object of {@code subtype} can stand where {@code declared} is written. */
@@ -71,11 +69,10 @@ public final class TypeArguments {
   /** The super types of a library's type are not known. */
   private static boolean inherits(JavaType type, JavaType ancestor) {
     return type.symbol()
-        .filter(
-            symbol ->
-                symbol.superTypeNames().contains(ancestor.name())
-                    || (ancestor.symbol().isEmpty()
-                        && symbol.allSuperTypes().anyMatch(parent -> parent.symbol().isEmpty())))
+        .filter(symbol ->
+            symbol.superTypeNames().contains(ancestor.name())
+                || (ancestor.symbol().isEmpty()
+                    && symbol.allSuperTypes().anyMatch(parent -> parent.symbol().isEmpty())))
         .isPresent();
   }
 

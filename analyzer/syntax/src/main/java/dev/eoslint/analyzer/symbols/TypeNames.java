@@ -105,9 +105,8 @@ record TypeNames(JavaProject project) {
   private Optional<JavaType> inheritedFromLibrary(String name, TypeSymbol from) {
     return from.enclosing()
         .flatMap(type -> type.superTypes().stream())
-        .filter(
-            parent ->
-                project.isKnownLibraryType(parent.name() + "." + name) && parent.symbol().isEmpty())
+        .filter(parent ->
+            project.isKnownLibraryType(parent.name() + "." + name) && parent.symbol().isEmpty())
         .findFirst()
         .map(parent -> JavaType.library(parent.name() + "." + name));
   }

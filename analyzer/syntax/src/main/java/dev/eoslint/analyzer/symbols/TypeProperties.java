@@ -15,14 +15,13 @@ public final class TypeProperties {
     return type.declaration().stream()
         .flatMap(own -> own.ancestry().stream())
         .map(TypeSymbol::declaration)
-        .flatMap(
-            owner ->
-                Stream.concat(
-                    owner.fields().stream().filter(field -> !field.isStatic()).map(Variable::name),
-                    owner.methods().stream()
-                        .filter(method -> method.parameters().isEmpty())
-                        .map(Method::name)
-                        .flatMap(name -> BeanProperties.ofGetter(name).stream())))
+        .flatMap(owner ->
+            Stream.concat(
+                owner.fields().stream().filter(field -> !field.isStatic()).map(Variable::name),
+                owner.methods().stream()
+                    .filter(method -> method.parameters().isEmpty())
+                    .map(Method::name)
+                    .flatMap(name -> BeanProperties.ofGetter(name).stream())))
         .distinct();
   }
 

@@ -137,10 +137,9 @@ public final class TypeSymbol {
   /** Returns whether it is declared in a block or an expression. */
   public boolean isLocal() {
     return outer
-        .filter(
-            around ->
-                around.declaration.memberTypes().stream()
-                    .noneMatch(member -> member.site().equals(declaration.site())))
+        .filter(around ->
+            around.declaration.memberTypes().stream()
+                .noneMatch(member -> member.site().equals(declaration.site())))
         .isPresent();
   }
 
@@ -289,10 +288,9 @@ public final class TypeSymbol {
   /** As {@link #methods}, in all its {@link #ancestry}. */
   public List<MethodSymbol> methodsInAncestry(String name, int count) {
     return ancestry().stream()
-        .flatMap(
-            owner ->
-                owner.declaration.methods(name, count).stream()
-                    .map(method -> new MethodSymbol(owner, method)))
+        .flatMap(owner ->
+            owner.declaration.methods(name, count).stream()
+                .map(method -> new MethodSymbol(owner, method)))
         .toList();
   }
 
@@ -420,11 +418,10 @@ public final class TypeSymbol {
         && (!Collections.disjoint(declared.modifiers(), Set.of("private", "static", "final"))
             || project
                 .subtypesOf(this)
-                .allMatch(
-                    heir ->
-                        heir.declaration()
-                            .methods(declared.name(), declared.parameters().size())
-                            .isEmpty()));
+                .allMatch(heir ->
+                    heir.declaration()
+                        .methods(declared.name(), declared.parameters().size())
+                        .isEmpty()));
   }
 
   /**
@@ -459,9 +456,8 @@ public final class TypeSymbol {
 
   private Stream<SourceFile> filesMentioning(String member) {
     return lineage().stream()
-        .map(
-            it ->
-                project.filesReferringTo(it, project.sources().perhapsContaining(List.of(member))))
+        .map(it ->
+            project.filesReferringTo(it, project.sources().perhapsContaining(List.of(member))))
         .flatMap(List::stream)
         .distinct()
         .filter(source -> !source.test());

@@ -44,13 +44,10 @@ final class KotlinTextTest {
             """);
 
     assertThat(file.declarations())
-        .extracting(
-            each ->
-                "%s %d-%d"
-                    .formatted(
-                        each.name(),
-                        file.text().lineOf(each.start()),
-                        file.text().lineOf(each.end())))
+        .extracting(each ->
+            "%s %d-%d"
+                .formatted(
+                    each.name(), file.text().lineOf(each.start()), file.text().lineOf(each.end())))
         .containsExactly("Orders 1-9", "topic 1-1", "size 1-1", "on 2-7", "the rest 8-8");
     assertThat(file.around(new Site("A.kt", 7, 20, 7, 24)))
         .extracting(KotlinText.Declaration::name)

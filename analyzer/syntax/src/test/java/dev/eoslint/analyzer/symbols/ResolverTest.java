@@ -111,11 +111,8 @@ final class ResolverTest {
         .flatMap(type -> type.find(Expression.class).map(code -> new TypedExpression(code, type)))
         .filter(
             code -> code.expression().lastName().isEmpty() || seen.add(code.expression().site()))
-        .forEach(
-            code ->
-                javac
-                    .at(code.expression().site())
-                    .ifPresent(answer -> compare(code, answer, javac)));
+        .forEach(code ->
+            javac.at(code.expression().site()).ifPresent(answer -> compare(code, answer, javac)));
   }
 
   private void compare(TypedExpression code, JavacAnswers.Answer answer, JavacAnswers javac) {
@@ -153,9 +150,8 @@ final class ResolverTest {
           code,
           declared,
           code.local()
-              .filter(
-                  local ->
-                      declared.stream().allMatch(site -> overlap(site, local.declaration().site())))
+              .filter(local ->
+                  declared.stream().allMatch(site -> overlap(site, local.declaration().site())))
               .isPresent());
     } else if (code.variables().complete()) {
       fields++;
@@ -163,12 +159,9 @@ final class ResolverTest {
           code,
           variable,
           variable
-              .filter(
-                  field ->
-                      field.getKind() == ElementKind.FIELD
-                          && code.field()
-                              .filter(found -> isOwner(found.owner(), field))
-                              .isPresent())
+              .filter(field ->
+                  field.getKind() == ElementKind.FIELD
+                      && code.field().filter(found -> isOwner(found.owner(), field)).isPresent())
               .isPresent());
     }
   }

@@ -21,9 +21,8 @@ record Call(
     if (syntax instanceof MethodCallExpr call) {
       return resolver
           .receiverOf(call)
-          .map(
-              type ->
-                  new Call(call, type, call.getNameAsString(), Optional.of(call.getArguments())));
+          .map(type ->
+              new Call(call, type, call.getNameAsString(), Optional.of(call.getArguments())));
     } else if (syntax instanceof MethodReferenceExpr reference) {
       return resolver
           .typeOf(reference.getScope())

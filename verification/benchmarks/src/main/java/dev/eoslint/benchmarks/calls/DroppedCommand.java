@@ -85,13 +85,12 @@ public final class DroppedCommand implements Callable<Integer> {
             .effects(
                 output(worker, GATE, tree, reports.resolve(name + ".json")),
                 listedFor(tree, unreachable))
-            .forEach(
-                (place, effect) -> {
-                  accounts.add(effect.account());
-                  if (effect.account() == Account.UNEXPLAINED) {
-                    System.out.println(name + "/" + place + "  " + effect.description());
-                  }
-                });
+            .forEach((place, effect) -> {
+              accounts.add(effect.account());
+              if (effect.account() == Account.UNEXPLAINED) {
+                System.out.println(name + "/" + place + "  " + effect.description());
+              }
+            });
       }
     }
     System.out.print(summary(listeners, accounts));

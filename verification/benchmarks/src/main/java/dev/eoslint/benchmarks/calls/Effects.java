@@ -76,17 +76,15 @@ record Effects(Hierarchy hierarchy) {
   /** Returns whether a library implements the method as a write, as Feign and MyBatis do. */
   private static boolean isDeclaredWrite(MethodDeclaration method) {
     return method.getAnnotations().stream()
-            .anyMatch(
-                each ->
-                    WRITE_ANNOTATION.matcher(each.getName().getIdentifier()).matches()
-                        || (each.getNameAsString().equals("RequestMapping")
-                            && CHANGING_REQUEST.matcher(each.toString()).find()))
+            .anyMatch(each ->
+                WRITE_ANNOTATION.matcher(each.getName().getIdentifier()).matches()
+                    || (each.getNameAsString().equals("RequestMapping")
+                        && CHANGING_REQUEST.matcher(each.toString()).find()))
         || (method.getNameAsString().matches(WRITE)
             && Hierarchy.typesAround(method)
-                .anyMatch(
-                    type ->
-                        type.getNameAsString().matches(".*(Mapper|Dao|DAO)")
-                            && importsOf(type).noneMatch(name -> name.contains("mapstruct"))));
+                .anyMatch(type ->
+                    type.getNameAsString().matches(".*(Mapper|Dao|DAO)")
+                        && importsOf(type).noneMatch(name -> name.contains("mapstruct"))));
   }
 
   private static Stream<String> importsOf(TypeDeclaration<?> type) {

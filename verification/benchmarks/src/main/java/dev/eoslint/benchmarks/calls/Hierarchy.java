@@ -60,12 +60,11 @@ final class Hierarchy {
         type,
         parent ->
             around(parent.getNameAsString()).stream()
-                .filter(
-                    child ->
-                        parentsOf(child)
-                            .filter(each -> each.getName().equals(parent.getName()))
-                            .flatMap(each -> find(each).stream())
-                            .anyMatch(each -> isSame(each, parent))));
+                .filter(child ->
+                    parentsOf(child)
+                        .filter(each -> each.getName().equals(parent.getName()))
+                        .flatMap(each -> find(each).stream())
+                        .anyMatch(each -> isSame(each, parent))));
   }
 
   boolean isSubtype(TypeDeclaration<?> type, TypeDeclaration<?> parent) {

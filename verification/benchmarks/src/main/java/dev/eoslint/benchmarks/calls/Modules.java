@@ -55,12 +55,11 @@ final class Modules {
 
   private Set<String> addWithLibraries(String module, Set<String> found) {
     if (found.add(module)) {
-      names.forEach(
-          (other, name) -> {
-            if (named.getOrDefault(module, Set.of()).contains(name)) {
-              addWithLibraries(other, found);
-            }
-          });
+      names.forEach((other, name) -> {
+        if (named.getOrDefault(module, Set.of()).contains(name)) {
+          addWithLibraries(other, found);
+        }
+      });
     }
     return found;
   }

@@ -93,11 +93,10 @@ record Resolver(Hierarchy hierarchy) {
     String name = type.getNameAsString();
     Optional<TypeParameter> variable =
         type.stream(Node.TreeTraversal.PARENTS)
-            .flatMap(
-                each ->
-                    each instanceof NodeWithTypeParameters<?> generic
-                        ? generic.getTypeParameters().stream()
-                        : Stream.empty())
+            .flatMap(each ->
+                each instanceof NodeWithTypeParameters<?> generic
+                    ? generic.getTypeParameters().stream()
+                    : Stream.empty())
             .filter(each -> each.getNameAsString().equals(name))
             .findFirst();
     if (variable.isPresent()) {
@@ -122,14 +121,13 @@ record Resolver(Hierarchy hierarchy) {
         .findFirst()
         .flatMap(method -> of(method.getType()))
         .or(() -> receiver.flatMap(owner -> field(owner, property)))
-        .or(
-            () ->
-                call.getArguments().stream()
-                    .filter(Expression::isClassExpr)
-                    .map(ClassExpr.class::cast)
-                    .findFirst()
-                    .flatMap(literal -> of(literal.getType()))
-                    .filter(type -> type.declaration().isPresent() || name.equals("getBean")))
+        .or(() ->
+            call.getArguments().stream()
+                .filter(Expression::isClassExpr)
+                .map(ClassExpr.class::cast)
+                .findFirst()
+                .flatMap(literal -> of(literal.getType()))
+                .filter(type -> type.declaration().isPresent() || name.equals("getBean")))
         .or(() -> receiver.filter(type -> type.isElement() || Effects.isPartOfClient(name)));
   }
 

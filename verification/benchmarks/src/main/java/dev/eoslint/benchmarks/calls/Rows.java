@@ -34,11 +34,10 @@ final class Rows {
    */
   boolean cover(Node place) {
     return at(place)
-        .anyMatch(
-            row ->
-                row.path("setAside").asBoolean()
-                    || !(row.path("outcome").asText().equals("not-applicable")
-                        || row.path("grounds").asText().equals("no-effect")));
+        .anyMatch(row ->
+            row.path("setAside").asBoolean()
+                || !(row.path("outcome").asText().equals("not-applicable")
+                    || row.path("grounds").asText().equals("no-effect")));
   }
 
   private Stream<JsonNode> at(Node node) {

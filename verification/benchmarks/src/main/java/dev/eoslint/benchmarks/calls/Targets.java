@@ -33,11 +33,10 @@ record Targets(Hierarchy hierarchy, Resolver resolver) {
   /** Returns the fitting overloads of the nearest supertype that implements any. */
   private Stream<MethodDeclaration> nearest(TypeDeclaration<?> type, Call call) {
     return hierarchy.upFrom(type).stream()
-        .map(
-            each ->
-                each.getMethodsByName(call.method()).stream()
-                    .filter(method -> method.getBody().isPresent() && accepts(method, call))
-                    .toList())
+        .map(each ->
+            each.getMethodsByName(call.method()).stream()
+                .filter(method -> method.getBody().isPresent() && accepts(method, call))
+                .toList())
         .filter(overloads -> !overloads.isEmpty())
         .limit(1)
         .flatMap(List::stream);

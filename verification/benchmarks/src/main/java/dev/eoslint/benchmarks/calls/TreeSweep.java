@@ -49,11 +49,10 @@ final class TreeSweep {
         .valueStream()
         .filter(TreeSweep::isTransactionalListener)
         .flatMap(pipeline -> methodOf(pipeline).stream())
-        .forEach(
-            method ->
-                listenersByModule
-                    .computeIfAbsent(Modules.of(sources.fileOf(method)), first -> new ArrayList<>())
-                    .add(method));
+        .forEach(method ->
+            listenersByModule
+                .computeIfAbsent(Modules.of(sources.fileOf(method)), first -> new ArrayList<>())
+                .add(method));
   }
 
   private static boolean isTransactionalListener(JsonNode pipeline) {
@@ -79,20 +78,18 @@ final class TreeSweep {
     Predicate<Node> covered = node -> isCovered(node, rows);
     Predicate<Walk.Reached> lacksRow = each -> !rows.include(each.call().syntax());
     Map<String, Effect> effects = new TreeMap<>();
-    listenersByModule.forEach(
-        (module, listeners) -> {
-          Walk walk = new Walk(new Hierarchy(sources, modules.deployedWith(module)));
-          walk.from(listeners, node -> false)
-              .forEach(
-                  each -> add(each, lacksRow.test(each) ? Account.COVERED : Account.ROW, effects));
-          walk.from(listeners, covered).stream()
-              .filter(lacksRow)
-              .forEach(each -> add(each, Account.LISTED, effects));
-          walk.from(listeners, covered.or(node -> isListed(node, listed))).stream()
-              .filter(lacksRow)
-              .filter(each -> !listed.test(describe(each, each.path().size() - 1)))
-              .forEach(each -> add(each, Account.UNEXPLAINED, effects));
-        });
+    listenersByModule.forEach((module, listeners) -> {
+      Walk walk = new Walk(new Hierarchy(sources, modules.deployedWith(module)));
+      walk.from(listeners, node -> false)
+          .forEach(each -> add(each, lacksRow.test(each) ? Account.COVERED : Account.ROW, effects));
+      walk.from(listeners, covered).stream()
+          .filter(lacksRow)
+          .forEach(each -> add(each, Account.LISTED, effects));
+      walk.from(listeners, covered.or(node -> isListed(node, listed))).stream()
+          .filter(lacksRow)
+          .filter(each -> !listed.test(describe(each, each.path().size() - 1)))
+          .forEach(each -> add(each, Account.UNEXPLAINED, effects));
+    });
     return effects;
   }
 
@@ -133,11 +130,10 @@ final class TreeSweep {
   private Optional<MethodDeclaration> methodOf(JsonNode pipeline) {
     return sources
         .unit(pipeline.at("/location/path").asText())
-        .flatMap(
-            unit ->
-                unit.findFirst(
-                    MethodDeclaration.class,
-                    method -> method.getRange().orElseThrow().contains(Rows.startOf(pipeline))));
+        .flatMap(unit ->
+            unit.findFirst(
+                MethodDeclaration.class,
+                method -> method.getRange().orElseThrow().contains(Rows.startOf(pipeline))));
   }
 
   private static String nameOf(CallableDeclaration<?> method) {

@@ -139,20 +139,17 @@ record Monorepo(Path root) {
     Map<Path, String> builds = buildFiles();
     Set<Path> imported = importedAmong(builds.keySet());
     List<String> services = new ArrayList<>();
-    builds.forEach(
-        (module, build) -> {
-          List<Path> others = builds.keySet().stream().filter(it -> !it.equals(module)).toList();
-          if (!module.equals(root)
-              && !build.contains("spring-cloud-config-server")
-              && !imported.contains(module)
-              && others.stream()
-                  .noneMatch(
-                      it ->
-                          it.startsWith(module)
-                              || names(builds.getOrDefault(it, ""), module, build))) {
-            services.add(root.relativize(module).toString());
-          }
-        });
+    builds.forEach((module, build) -> {
+      List<Path> others = builds.keySet().stream().filter(it -> !it.equals(module)).toList();
+      if (!module.equals(root)
+          && !build.contains("spring-cloud-config-server")
+          && !imported.contains(module)
+          && others.stream()
+              .noneMatch(it ->
+                  it.startsWith(module) || names(builds.getOrDefault(it, ""), module, build))) {
+        services.add(root.relativize(module).toString());
+      }
+    });
     return services;
   }
 

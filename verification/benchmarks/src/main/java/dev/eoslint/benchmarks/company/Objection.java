@@ -64,11 +64,10 @@ record Objection(String check, String outcome, Place place, String text, List<Pl
     return others.stream()
         .filter(other -> other.check.equals(check))
         .filter(other -> WEAKEST_FIRST.indexOf(other.outcome) >= WEAKEST_FIRST.indexOf(outcome))
-        .anyMatch(
-            other ->
-                other.place.overlaps(place)
-                    || other.related.stream().anyMatch(place::overlaps)
-                    || (other.text.equals(text) && other.isIn(service) != isIn(service)));
+        .anyMatch(other ->
+            other.place.overlaps(place)
+                || other.related.stream().anyMatch(place::overlaps)
+                || (other.text.equals(text) && other.isIn(service) != isIn(service)));
   }
 
   /** Returns whether another service can cause it, by writing its topic or by using its id. */

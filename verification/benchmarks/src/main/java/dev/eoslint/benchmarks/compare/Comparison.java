@@ -40,20 +40,19 @@ final class Comparison {
   String render(boolean all) {
     StringBuilder text = new StringBuilder();
     TextTable counts = new TextTable(1, "", "Changes", "Trees");
-    sections.forEach(
-        (section, byTree) -> {
-          boolean listed = all || section != Section.MINOR;
-          counts.row(
-              section.title + (listed ? "" : " (--all lists them)"),
-              byTree.values().stream().mapToInt(List::size).sum(),
-              byTree.size());
-          if (listed) {
-            text.append("== " + section.title + "\n");
-            byTree.forEach(
-                (tree, lines) -> text.append(tree + "\n" + String.join("\n", lines).indent(2)));
-            text.append('\n');
-          }
-        });
+    sections.forEach((section, byTree) -> {
+      boolean listed = all || section != Section.MINOR;
+      counts.row(
+          section.title + (listed ? "" : " (--all lists them)"),
+          byTree.values().stream().mapToInt(List::size).sum(),
+          byTree.size());
+      if (listed) {
+        text.append("== " + section.title + "\n");
+        byTree.forEach(
+            (tree, lines) -> text.append(tree + "\n" + String.join("\n", lines).indent(2)));
+        text.append('\n');
+      }
+    });
     if (!refused.isEmpty()) {
       text.append("== Cases that both builds refuse\n");
       refused.forEach((tree, why) -> text.append(tree + "\n" + why.indent(2)));

@@ -14,16 +14,15 @@ final class Items {
 
   static List<Item> findings(List<ReportedFinding> findings) {
     return findings.stream()
-        .map(
-            finding ->
-                new Item(
-                    finding.rule(),
-                    finding.place(),
-                    finding.lowered() ? "info (strict: warning)" : finding.severity(),
-                    finding.message(),
-                    finding.evidence(),
-                    finding.related(),
-                    finding.labelled()))
+        .map(finding ->
+            new Item(
+                finding.rule(),
+                finding.place(),
+                finding.lowered() ? "info (strict: warning)" : finding.severity(),
+                finding.message(),
+                finding.evidence(),
+                finding.related(),
+                finding.labelled()))
         .toList();
   }
 

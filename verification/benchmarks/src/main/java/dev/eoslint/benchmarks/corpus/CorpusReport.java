@@ -184,19 +184,18 @@ final class CorpusReport {
     section(title, members.size());
     families
         .group(members)
-        .forEach(
-            (family, group) -> {
-              line(family.name());
-              for (Label label : group) {
-                line("", label.place(), "(" + label.confidence() + ", " + label.name() + ")");
-                line("", "", label.why());
-                if (fate == Fate.ELSEWHERE) {
-                  for (ReportedFinding finding : judgement.elsewhere(label)) {
-                    line("", "", "perhaps", finding.rule(), finding.where());
-                  }
-                }
+        .forEach((family, group) -> {
+          line(family.name());
+          for (Label label : group) {
+            line("", label.place(), "(" + label.confidence() + ", " + label.name() + ")");
+            line("", "", label.why());
+            if (fate == Fate.ELSEWHERE) {
+              for (ReportedFinding finding : judgement.elsewhere(label)) {
+                line("", "", "perhaps", finding.rule(), finding.where());
               }
-            });
+            }
+          }
+        });
   }
 
   private void writeFalseReports() {

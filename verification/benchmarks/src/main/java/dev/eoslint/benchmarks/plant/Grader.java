@@ -28,18 +28,16 @@ record Grader(JsonNode report, Path copy, List<Plant> plants) {
             ? PostSites.annotationLines(Source.read(copy, plant.file()), plant.line())
             : List.of();
     return rows(plant)
-            .filter(
-                row ->
-                    row.path("outcome").asText().equals("not-checked")
-                        || row.path("setAside").asBoolean())
+            .filter(row ->
+                row.path("outcome").asText().equals("not-checked")
+                    || row.path("setAside").asBoolean())
             .map(row -> row.path("location"))
-            .anyMatch(
-                location ->
-                    plant.kind().isPost()
-                        ? distance(location, plant) == 0
-                            || (location.path("path").asText().equals(plant.file())
-                                && annotations.contains(location.path("startLine").asInt()))
-                        : isInScope(location, plant))
+            .anyMatch(location ->
+                plant.kind().isPost()
+                    ? distance(location, plant) == 0
+                        || (location.path("path").asText().equals(plant.file())
+                            && annotations.contains(location.path("startLine").asInt()))
+                    : isInScope(location, plant))
         ? Grade.NAMED
         : Grade.SILENT;
   }
@@ -49,14 +47,13 @@ record Grader(JsonNode report, Path copy, List<Plant> plants) {
     return rows(plant)
         .filter(row -> Plant.moduleOf(row.at("/location/path").asText()).equals(plant.module()))
         .min(Comparator.comparingInt(row -> distance(row.path("location"), plant)))
-        .map(
-            row ->
-                "%s at %s:%d: %s"
-                    .formatted(
-                        row.path("outcome").asText(),
-                        row.at("/location/path").asText().replaceAll(".*/", ""),
-                        row.at("/location/startLine").asInt(),
-                        row.path("reason").asText()));
+        .map(row ->
+            "%s at %s:%d: %s"
+                .formatted(
+                    row.path("outcome").asText(),
+                    row.at("/location/path").asText().replaceAll(".*/", ""),
+                    row.at("/location/startLine").asInt(),
+                    row.path("reason").asText()));
   }
 
   private Stream<JsonNode> rows(Plant plant) {
@@ -88,11 +85,10 @@ record Grader(JsonNode report, Path copy, List<Plant> plants) {
     }
     List<Plant> rivals =
         plants.stream()
-            .filter(
-                other ->
-                    !other.equals(plant)
-                        && other.kind() == plant.kind()
-                        && other.module().equals(plant.module()))
+            .filter(other ->
+                !other.equals(plant)
+                    && other.kind() == plant.kind()
+                    && other.module().equals(plant.module()))
             .toList();
     return !plant.isInCode()
         || rivals.stream().allMatch(other -> distance(location, plant) < distance(location, other));

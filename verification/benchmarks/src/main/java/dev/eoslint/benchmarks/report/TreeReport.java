@@ -82,10 +82,8 @@ public record TreeReport(
 
   private static Map<String, List<Place>> unchecked(JsonNode rows) {
     return rows.valueStream()
-        .filter(
-            row ->
-                row.path("outcome").asText().equals("not-checked")
-                    || row.path("setAside").asBoolean())
+        .filter(row ->
+            row.path("outcome").asText().equals("not-checked") || row.path("setAside").asBoolean())
         .collect(
             Collectors.groupingBy(
                 row -> row.path("check").asText(),

@@ -49,15 +49,12 @@ final class MistakeGrades {
 
   private static String judgmentOf(ReportedFinding finding, List<Row> judged) {
     return judged.stream()
-        .filter(
-            row ->
-                row.text("rule").equals(finding.rule())
-                    && row.text("place").equals(finding.where()))
-        .map(
-            row ->
-                row.oneOf("judgment", List.of("worth fixing", "noise", "false")).equals("false")
-                    ? "false"
-                    : "true")
+        .filter(row ->
+            row.text("rule").equals(finding.rule()) && row.text("place").equals(finding.where()))
+        .map(row ->
+            row.oneOf("judgment", List.of("worth fixing", "noise", "false")).equals("false")
+                ? "false"
+                : "true")
         .findFirst()
         .orElse("not judged");
   }
@@ -70,14 +67,13 @@ final class MistakeGrades {
     TextTable table =
         new TextTable(
             2, "Check", "Origin", "Fails the build", "Only with failOnUnchecked", "Passes both");
-    outcomes.forEach(
-        (group, all) ->
-            table.row(
-                group.check().word(),
-                group.origin(),
-                Collections.frequency(all, Outcome.FAILS),
-                Collections.frequency(all, Outcome.NOT_CHECKED),
-                Collections.frequency(all, Outcome.MISSED)));
+    outcomes.forEach((group, all) ->
+        table.row(
+            group.check().word(),
+            group.origin(),
+            Collections.frequency(all, Outcome.FAILS),
+            Collections.frequency(all, Outcome.NOT_CHECKED),
+            Collections.frequency(all, Outcome.MISSED)));
     return faults
         + table.render()
         + "False findings: %s of %s, and %s not judged\n"

@@ -42,13 +42,12 @@ public final class MistakesCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     MistakeGrades grades = new MistakeGrades();
     boolean complete =
-        set.forEachService(
-            service ->
-                grades.add(
-                    set.rowsOf(service, "mistakes.tsv"),
-                    set.rowsOf(service, "findings.tsv"),
-                    lint(service, /* failOnUnchecked= */ false),
-                    lint(service, /* failOnUnchecked= */ true)));
+        set.forEachService(service ->
+            grades.add(
+                set.rowsOf(service, "mistakes.tsv"),
+                set.rowsOf(service, "findings.tsv"),
+                lint(service, /* failOnUnchecked= */ false),
+                lint(service, /* failOnUnchecked= */ true)));
     System.out.print(grades.render());
     return complete ? 0 : 1;
   }

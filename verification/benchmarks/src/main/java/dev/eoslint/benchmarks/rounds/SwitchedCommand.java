@@ -27,15 +27,14 @@ public final class SwitchedCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     WriteGrades grades = new WriteGrades();
     boolean complete =
-        set.forEachService(
-            service ->
-                grades.add(
-                    set.rowsOf(service, "labels.tsv"),
-                    set.lint(
-                        service,
-                        set.copyOf(service, List.of(service.text("folders").split(",", -1))),
-                        ".",
-                        /* failOnUnchecked= */ false)));
+        set.forEachService(service ->
+            grades.add(
+                set.rowsOf(service, "labels.tsv"),
+                set.lint(
+                    service,
+                    set.copyOf(service, List.of(service.text("folders").split(",", -1))),
+                    ".",
+                    /* failOnUnchecked= */ false)));
     grades.lines().forEach(System.out::println);
     return complete ? 0 : 1;
   }

@@ -26,10 +26,8 @@ final class WriteGrades {
   void add(List<Row> labels, TreeReport report) {
     List<ReportedFinding> failing =
         report.findings().stream()
-            .filter(
-                finding ->
-                    finding.rule().contains("external-effect")
-                        && !finding.severity().equals("info"))
+            .filter(finding ->
+                finding.rule().contains("external-effect") && !finding.severity().equals("info"))
             .toList();
     for (ReportedFinding warning : failing) {
       String label =

@@ -104,14 +104,13 @@ public final class EditingCommand implements Callable<Integer> {
       Copies.delete(scratch);
     }
     TextTable table = new TextTable(1, "Wait", "Samples", "Median s", "Slowest s", "Median / PMD");
-    seconds.forEach(
-        (wait, samples) ->
-            table.row(
-                wait.label,
-                samples.size(),
-                number(Statistics.median(samples)),
-                number(Collections.max(samples)),
-                number(Statistics.median(samples) / cold)));
+    seconds.forEach((wait, samples) ->
+        table.row(
+            wait.label,
+            samples.size(),
+            number(Statistics.median(samples)),
+            number(Collections.max(samples)),
+            number(Statistics.median(samples) / cold)));
     out.printf("PMD, cold: %s s%n%s", number(cold), table.render());
     return 0;
   }

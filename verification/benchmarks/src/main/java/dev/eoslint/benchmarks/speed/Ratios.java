@@ -19,15 +19,14 @@ public final class Ratios {
   public String summary() {
     return byTree.entrySet().stream()
         .max(Map.Entry.comparingByValue())
-        .map(
-            worst ->
-                String.format(
-                    Locale.ROOT,
-                    "Median of %d: %.2f, worst: %.2f (%s)",
-                    byTree.size(),
-                    Statistics.median(byTree.values()),
-                    worst.getValue(),
-                    worst.getKey()))
+        .map(worst ->
+            String.format(
+                Locale.ROOT,
+                "Median of %d: %.2f, worst: %.2f (%s)",
+                byTree.size(),
+                Statistics.median(byTree.values()),
+                worst.getValue(),
+                worst.getKey()))
         .orElse("No tree was timed.");
   }
 }

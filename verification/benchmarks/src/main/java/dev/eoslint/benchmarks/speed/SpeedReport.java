@@ -66,31 +66,27 @@ final class SpeedReport {
             "goal",
             "PMD / repeated",
             "cold MiB");
-    trees.forEach(
-        (tree, measured) ->
-            table.row(
-                tree.repository(),
-                median(measured, PMD),
-                median(measured, PMD_CACHED),
-                median(measured, EOSLINT),
-                median(measured, REPEATED),
-                median(measured, VERSION),
-                pmdOver(measured, EOSLINT),
-                tree.goal(),
-                pmdOver(measured, REPEATED),
-                decimal(measured.getOrDefault(EOSLINT, new Series()).peakMebibytes(), 0)));
+    trees.forEach((tree, measured) ->
+        table.row(
+            tree.repository(),
+            median(measured, PMD),
+            median(measured, PMD_CACHED),
+            median(measured, EOSLINT),
+            median(measured, REPEATED),
+            median(measured, VERSION),
+            pmdOver(measured, EOSLINT),
+            tree.goal(),
+            pmdOver(measured, REPEATED),
+            decimal(measured.getOrDefault(EOSLINT, new Series()).peakMebibytes(), 0)));
     return table.render();
   }
 
   /** Returns a row for each tree and each of the {@link #MODES}. */
   static String modes(Map<PublicTree, Map<String, Series>> trees) {
     TextTable table = new TextTable(2, "tree", "options", "cold", "PMD / cold");
-    trees.forEach(
-        (tree, measured) ->
-            MODES.forEach(
-                mode ->
-                    table.row(
-                        tree.repository(), mode, median(measured, mode), pmdOver(measured, mode))));
+    trees.forEach((tree, measured) ->
+        MODES.forEach(mode ->
+            table.row(tree.repository(), mode, median(measured, mode), pmdOver(measured, mode))));
     return table.render();
   }
 
@@ -114,14 +110,13 @@ final class SpeedReport {
 
   private static String times(Map<String, Series> measured) {
     TextTable times = new TextTable(1, "program", "median s", "fastest s", "slowest s", "peak MiB");
-    measured.forEach(
-        (name, series) ->
-            times.row(
-                name,
-                decimal(series.median(), 3),
-                decimal(series.fastest(), 3),
-                decimal(series.slowest(), 3),
-                decimal(series.peakMebibytes(), 0)));
+    measured.forEach((name, series) ->
+        times.row(
+            name,
+            decimal(series.median(), 3),
+            decimal(series.fastest(), 3),
+            decimal(series.slowest(), 3),
+            decimal(series.peakMebibytes(), 0)));
     return times.render() + "\n";
   }
 

@@ -67,9 +67,8 @@ final class SweepTest {
   @Test
   void findsARowThatANeighborLowers() throws IOException, InterruptedException {
     assertThat(
-            weakening(
-                (path, root) ->
-                    Files.exists(root.resolve("a-neighbor")) ? "not-checked" : "failed"))
+            weakening((path, root) ->
+                Files.exists(root.resolve("a-neighbor")) ? "not-checked" : "failed"))
         .containsExactly(Company.WITH_NEIGHBORS, Company.SELECTED_WITH_NEIGHBORS);
   }
 

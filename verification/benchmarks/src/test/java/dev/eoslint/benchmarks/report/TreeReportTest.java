@@ -31,13 +31,12 @@ final class TreeReportTest {
     assertThat(report.analyzedFiles()).isEqualTo(2);
     assertThat(report.findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.rule()).isEqualTo("random-id");
-              assertThat(finding.place()).isEqualTo(new Place("Relay.java", 4, 5));
-              assertThat(finding.related())
-                  .containsExactly(new Place("Relay.java", 9, 9), new Place("Main.java", 3, 3));
-            });
+        .satisfies(finding -> {
+          assertThat(finding.rule()).isEqualTo("random-id");
+          assertThat(finding.place()).isEqualTo(new Place("Relay.java", 4, 5));
+          assertThat(finding.related())
+              .containsExactly(new Place("Relay.java", 9, 9), new Place("Main.java", 3, 3));
+        });
   }
 
   @Test

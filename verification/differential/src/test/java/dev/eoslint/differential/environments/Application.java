@@ -77,45 +77,44 @@ final class Application {
     boolean oneFile = !profiles.isEmpty() && choices.has("profile-documents", 20);
     Map<String, String> files = new TreeMap<>();
     files.put(main, Documents.settingsFile(main, defaults));
-    profiles.forEach(
-        (profile, settings) -> {
-          if (oneFile) {
-            Map<String, String> document = new LinkedHashMap<>();
-            document.put("spring.config.activate.on-profile", profile);
-            document.putAll(settings);
-            files.merge(main, separator + Documents.settingsFile(main, document), String::concat);
-          } else {
-            String file = RESOURCES + "application-" + profile + extension;
-            files.put(file, Documents.settingsFile(file, settings));
-          }
-        });
+    profiles.forEach((profile, settings) -> {
+      if (oneFile) {
+        Map<String, String> document = new LinkedHashMap<>();
+        document.put("spring.config.activate.on-profile", profile);
+        document.putAll(settings);
+        files.merge(main, separator + Documents.settingsFile(main, document), String::concat);
+      } else {
+        String file = RESOURCES + "application-" + profile + extension;
+        files.put(file, Documents.settingsFile(file, settings));
+      }
+    });
     return files;
   }
 
   static String pom(String name) {
     return """
-        <project xmlns="http://maven.apache.org/POM/4.0.0">
-          <modelVersion>4.0.0</modelVersion>
-          <parent>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-parent</artifactId>
-            <version>%s</version>
-          </parent>
-          <groupId>com.acme</groupId>
-          <artifactId>%s</artifactId>
-          <version>1.4.0</version>
-          <dependencies>
-            <dependency>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-starter</artifactId>
-            </dependency>
-            <dependency>
-              <groupId>org.springframework.kafka</groupId>
-              <artifactId>spring-kafka</artifactId>
-            </dependency>
-          </dependencies>
-        </project>
-        """
+    <project xmlns="http://maven.apache.org/POM/4.0.0">
+      <modelVersion>4.0.0</modelVersion>
+      <parent>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-parent</artifactId>
+        <version>%s</version>
+      </parent>
+      <groupId>com.acme</groupId>
+      <artifactId>%s</artifactId>
+      <version>1.4.0</version>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.kafka</groupId>
+          <artifactId>spring-kafka</artifactId>
+        </dependency>
+      </dependencies>
+    </project>
+    """
         .formatted(SpringBootVersion.getVersion(), name);
   }
 }

@@ -72,16 +72,14 @@ final class BootMapsTest {
 
   static Stream<Arguments> changes() {
     return MAPS.keySet().stream()
-        .flatMap(
-            map ->
-                CHANGES.keySet().stream()
-                    .flatMap(
-                        change ->
-                            Stream.of(
-                                    "spring.kafka.consumer.client-id",
-                                    "spring.kafka.consumer.isolation-level",
-                                    "spring.kafka.properties.isolation.level")
-                                .map(property -> Arguments.of(map, change, property))));
+        .flatMap(map ->
+            CHANGES.keySet().stream()
+                .flatMap(change ->
+                    Stream.of(
+                            "spring.kafka.consumer.client-id",
+                            "spring.kafka.consumer.isolation-level",
+                            "spring.kafka.properties.isolation.level")
+                        .map(property -> Arguments.of(map, change, property))));
   }
 
   @ParameterizedTest
@@ -97,11 +95,10 @@ final class BootMapsTest {
 
   static Stream<Arguments> defaults() {
     return MAPS.keySet().stream()
-        .flatMap(
-            map ->
-                build(map, "spring.kafka.listener.client-id").keySet().stream()
-                    .sorted()
-                    .map(key -> Arguments.of(map, key)));
+        .flatMap(map ->
+            build(map, "spring.kafka.listener.client-id").keySet().stream()
+                .sorted()
+                .map(key -> Arguments.of(map, key)));
   }
 
   @ParameterizedTest

@@ -100,10 +100,10 @@ final class Chart {
 
   private static String range(String section, String functions) {
     return """
-        {{- range $key, $value := .Values.%s }}
-        {{ $key }}: {{ $value | %s }}
-        {{- end }}
-        """
+    {{- range $key, $value := .Values.%s }}
+    {{ $key }}: {{ $value | %s }}
+    {{- end }}
+    """
         .formatted(section, functions);
   }
 
@@ -131,12 +131,11 @@ final class Chart {
     }
     boolean inValues = form.equals("text");
     putFile(values.defaults, "files/" + file, plan.base, inValues);
-    plan.environments.forEach(
-        (name, layer) -> {
-          if (!layer.file().isEmpty()) {
-            putFile(values.of(name), "files/" + name + "/" + file, layer.over(plan.base), inValues);
-          }
-        });
+    plan.environments.forEach((name, layer) -> {
+      if (!layer.file().isEmpty()) {
+        putFile(values.of(name), "files/" + name + "/" + file, layer.over(plan.base), inValues);
+      }
+    });
     return "{{- " + (inValues ? "" : ".Files.Get ") + ".Values.configFile | nindent 4 }}";
   }
 

@@ -13,25 +13,25 @@ record ChartContainer(Manifests manifests, ChartValues values, Choices choices) 
     values.defaults.put("replicaCount", 2);
     values.defaults.put("image", map("repository", manifests.image(), "tag", ""));
     return """
-        apiVersion: apps/v1
-        kind: Deployment
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: FULLNAME
+    spec:
+      replicas: {{ .Values.replicaCount }}
+      selector:
+        matchLabels:
+          {{- include "CHART.selectorLabels" . | nindent 6 }}
+      template:
         metadata:
-          name: FULLNAME
+          labels:
+            {{- include "CHART.selectorLabels" . | nindent 8 }}
         spec:
-          replicas: {{ .Values.replicaCount }}
-          selector:
-            matchLabels:
-              {{- include "CHART.selectorLabels" . | nindent 6 }}
-          template:
-            metadata:
-              labels:
-                {{- include "CHART.selectorLabels" . | nindent 8 }}
-            spec:
-              containers:
-                - name: {{ .Chart.Name }}
-                  image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-                  env:
-        """
+          containers:
+            - name: {{ .Chart.Name }}
+              image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+              env:
+    """
         + (yaml(manifests.references(manifests.plan().base)) + prefixOfRelease() + variables())
             .indent(12)
         + (args()
@@ -55,9 +55,9 @@ record ChartContainer(Manifests manifests, ChartValues values, Choices choices) 
       return "";
     }
     return """
-        - name: SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX
-          value: "%s-%s-"
-        """
+    - name: SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX
+      value: "%s-%s-"
+    """
         .formatted(
             choices.oneOf("FULLNAME", "{{ .Release.Name }}"), choices.oneOf("tx", "$(POD_NAME)"));
   }
@@ -71,26 +71,26 @@ record ChartContainer(Manifests manifests, ChartValues values, Choices choices) 
     if (form.equals("range-map")) {
       values.putMap("env", Layer::variables);
       return """
-          {{- range $name, $value := .Values.env }}
-          - name: {{ $name }}
-            value: {{ $value | quote }}
-          {{- end }}
-          """;
+      {{- range $name, $value := .Values.env }}
+      - name: {{ $name }}
+        value: {{ $value | quote }}
+      {{- end }}
+      """;
     }
     values.putList("extraEnv", layer -> Manifests.variables(layer.variables()));
     if (form.equals("toYaml")) {
       return """
-          {{- with .Values.extraEnv }}
-          {{- toYaml . | nindent 12 }}
-          {{- end }}
-          """;
+      {{- with .Values.extraEnv }}
+      {{- toYaml . | nindent 12 }}
+      {{- end }}
+      """;
     }
     return """
-        {{- range .Values.extraEnv }}
-        - name: {{ .name }}
-          value: {{ .value | quote }}
-        {{- end }}
-        """;
+    {{- range .Values.extraEnv }}
+    - name: {{ .name }}
+      value: {{ .value | quote }}
+    {{- end }}
+    """;
   }
 
   private String args() {
@@ -99,10 +99,10 @@ record ChartContainer(Manifests manifests, ChartValues values, Choices choices) 
     }
     values.putList("args", Layer::args);
     return """
-        {{- if .Values.args }}
-        args:
-          {{- toYaml .Values.args | nindent 12 }}
-        {{- end }}
-        """;
+    {{- if .Values.args }}
+    args:
+      {{- toYaml .Values.args | nindent 12 }}
+    {{- end }}
+    """;
   }
 }

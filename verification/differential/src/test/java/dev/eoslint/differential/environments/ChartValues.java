@@ -36,16 +36,14 @@ final class ChartValues {
   /** Helm replaces a list, so a file that adds to one must repeat the defaults. Some forget to. */
   void putList(String key, Function<Layer, List<?>> part) {
     defaults.put(key, part.apply(plan.base));
-    plan.environments.forEach(
-        (name, layer) -> {
-          if (!part.apply(layer).isEmpty()) {
-            of(name)
-                .put(
-                    key,
-                    part.apply(
-                        choices.has("list-not-repeated", 20) ? layer : layer.over(plan.base)));
-          }
-        });
+    plan.environments.forEach((name, layer) -> {
+      if (!part.apply(layer).isEmpty()) {
+        of(name)
+            .put(
+                key,
+                part.apply(choices.has("list-not-repeated", 20) ? layer : layer.over(plan.base)));
+      }
+    });
   }
 
   /**
@@ -57,15 +55,14 @@ final class ChartValues {
     putMap(section, layer -> renamed(part.apply(layer)));
     StringBuilder template = new StringBuilder();
     part.apply(plan.union())
-        .forEach(
-            (key, sample) -> {
-              String path = ".Values." + section + "." + camelCase(key);
-              Optional<String> fallback = fallback(sample);
-              String value = path + fallback.map(text -> " | default " + text).orElse("");
-              String entry = line.replace("VALUE", value).replace("KEY", key) + "\n";
-              boolean always = fallback.isPresent() || part.apply(plan.base).containsKey(key);
-              template.append(always ? entry : "{{- if " + path + " }}\n" + entry + "{{- end }}\n");
-            });
+        .forEach((key, sample) -> {
+          String path = ".Values." + section + "." + camelCase(key);
+          Optional<String> fallback = fallback(sample);
+          String value = path + fallback.map(text -> " | default " + text).orElse("");
+          String entry = line.replace("VALUE", value).replace("KEY", key) + "\n";
+          boolean always = fallback.isPresent() || part.apply(plan.base).containsKey(key);
+          template.append(always ? entry : "{{- if " + path + " }}\n" + entry + "{{- end }}\n");
+        });
     return template.toString();
   }
 

@@ -29,22 +29,19 @@ final class ComposeFiles {
     base.put("deploy", Map.of("replicas", 2));
     write("compose.yaml", base);
     Map<String, Renderer> renderers = new TreeMap<>();
-    plan.environments.forEach(
-        (name, layer) -> {
-          String file = "compose." + name + ".yaml";
-          Map<String, Object> service = service(name, layer);
-          service.put("restart", "always");
-          if (extending) {
-            service.put("extends", Map.of("file", "compose.yaml", "service", plan.name));
-          }
-          write(file, service);
-          String options = (extending ? "" : "-f compose.yaml ") + "-f " + file;
-          files.merge(
-              "Makefile",
-              "%s:\n\tdocker compose %s up -d\n".formatted(name, options),
-              String::concat);
-          renderers.put(name, new ComposeRenderer(options));
-        });
+    plan.environments.forEach((name, layer) -> {
+      String file = "compose." + name + ".yaml";
+      Map<String, Object> service = service(name, layer);
+      service.put("restart", "always");
+      if (extending) {
+        service.put("extends", Map.of("file", "compose.yaml", "service", plan.name));
+      }
+      write(file, service);
+      String options = (extending ? "" : "-f compose.yaml ") + "-f " + file;
+      files.merge(
+          "Makefile", "%s:\n\tdocker compose %s up -d\n".formatted(name, options), String::concat);
+      renderers.put(name, new ComposeRenderer(options));
+    });
     return new Deployment(files, renderers);
   }
 

@@ -50,17 +50,14 @@ final class Documents {
   static Map<String, Object> nested(Map<String, String> settings) {
     Map<String, Object> tree = new LinkedHashMap<>();
     Map<String, Map<String, String>> branches = new LinkedHashMap<>();
-    settings.forEach(
-        (key, value) -> {
-          String[] parts = key.split("\\.", 2);
-          if (parts.length == 1) {
-            tree.put(key, scalar(value));
-          } else {
-            branches
-                .computeIfAbsent(parts[0], unused -> new LinkedHashMap<>())
-                .put(parts[1], value);
-          }
-        });
+    settings.forEach((key, value) -> {
+      String[] parts = key.split("\\.", 2);
+      if (parts.length == 1) {
+        tree.put(key, scalar(value));
+      } else {
+        branches.computeIfAbsent(parts[0], unused -> new LinkedHashMap<>()).put(parts[1], value);
+      }
+    });
     branches.forEach(
         (key, branch) -> tree.put(key, key.equals("properties") ? branch : nested(branch)));
     return tree;

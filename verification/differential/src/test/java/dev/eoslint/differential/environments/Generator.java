@@ -87,13 +87,12 @@ final class Generator {
       return;
     }
     String pattern = profiles.equals("several") ? choices.oneOf("ENV,kafka", "kafka,ENV") : "ENV";
-    plan.environments.forEach(
-        (name, layer) -> {
-          overrides.property(layer, active, pattern.replace("ENV", name));
-          if (profiles.equals("group") && choices.chance(80)) {
-            application.defaults.put("spring.profiles.group." + name, "kafka,metrics");
-          }
-        });
+    plan.environments.forEach((name, layer) -> {
+      overrides.property(layer, active, pattern.replace("ENV", name));
+      if (profiles.equals("group") && choices.chance(80)) {
+        application.defaults.put("spring.profiles.group." + name, "kafka,metrics");
+      }
+    });
   }
 
   private void scatter(Setting setting) {
@@ -113,16 +112,15 @@ final class Generator {
     if (choices.chance(35)) {
       supply(plan.base, setting, key, placeholder, value(setting, "k8s"));
     }
-    plan.environments.forEach(
-        (name, layer) -> {
-          // Some files are for a profile that no deployment activates.
-          if (choices.chance(profiles.equals("none") || profiles.equals("same") ? 5 : 25)) {
-            application.profile(name).put(key, value(setting, name + "-tx"));
-          }
-          if (choices.chance(35)) {
-            supply(layer, setting, key, placeholder, value(setting, name));
-          }
-        });
+    plan.environments.forEach((name, layer) -> {
+      // Some files are for a profile that no deployment activates.
+      if (choices.chance(profiles.equals("none") || profiles.equals("same") ? 5 : 25)) {
+        application.profile(name).put(key, value(setting, name + "-tx"));
+      }
+      if (choices.chance(35)) {
+        supply(layer, setting, key, placeholder, value(setting, name));
+      }
+    });
   }
 
   private void supply(Layer layer, Setting setting, String key, boolean placeholder, String value) {

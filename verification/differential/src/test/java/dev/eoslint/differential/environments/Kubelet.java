@@ -82,12 +82,11 @@ final class Kubelet {
   private static String expand(String text, Map<String, String> variables) {
     return REFERENCE
         .matcher(text)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    match.group(1) == null
-                        ? "$"
-                        : variables.getOrDefault(match.group(1), match.group())));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(
+                match.group(1) == null
+                    ? "$"
+                    : variables.getOrDefault(match.group(1), match.group())));
   }
 
   private Map<String, String> files(JsonNode spec, JsonNode container) {
@@ -123,9 +122,8 @@ final class Kubelet {
     store.path("data").forEachEntry((key, value) -> entries.put(key, text(value)));
     if (kind.equals("Secret")) {
       // Kustomize breaks long values into lines.
-      entries.replaceAll(
-          (key, value) ->
-              new String(Base64.getMimeDecoder().decode(value), StandardCharsets.UTF_8));
+      entries.replaceAll((key, value) ->
+          new String(Base64.getMimeDecoder().decode(value), StandardCharsets.UTF_8));
       store.path("stringData").forEachEntry((key, value) -> entries.put(key, text(value)));
     }
     return entries;

@@ -106,21 +106,19 @@ record Manifests(Plan plan, String name) {
 
   List<Map<String, Object>> volumeMounts() {
     return plan.mount.stream()
-        .map(
-            mount ->
-                mount.subPath()
-                    ? map("name", "config", "mountPath", mount.path(), "subPath", mount.file())
-                    : map("name", "config", "mountPath", mount.folder()))
+        .map(mount ->
+            mount.subPath()
+                ? map("name", "config", "mountPath", mount.path(), "subPath", mount.file())
+                : map("name", "config", "mountPath", mount.folder()))
         .toList();
   }
 
   List<Map<String, Object>> volumes() {
     return plan.mount.stream()
-        .map(
-            mount ->
-                mount.secret()
-                    ? map("name", "config", "secret", map("secretName", filesName()))
-                    : map("name", "config", "configMap", map("name", filesName())))
+        .map(mount ->
+            mount.secret()
+                ? map("name", "config", "secret", map("secretName", filesName()))
+                : map("name", "config", "configMap", map("name", filesName())))
         .toList();
   }
 

@@ -34,23 +34,22 @@ final class Overlays {
     String parent = root + choices.oneOf("overlays/", "overlays/", "envs/");
     boolean prefixed = choices.has("namePrefix", 25);
     Map<String, Renderer> renderers = new TreeMap<>();
-    plan.environments.forEach(
-        (name, layer) -> {
-          Kustomization overlay = new Kustomization(parent + name, "Kustomization");
-          overlay.set("namespace", "shop-" + name);
-          if (prefixed) {
-            overlay.set("namePrefix", name + "-");
-          }
-          overlay.add("resources", "../../base");
-          overlay.add("images", map("name", manifests.image(), "newTag", "1.4.2"));
-          addPatch(overlay, layer, "components/tuning-" + (renderers.size() + 1));
-          addStores(
-              overlay,
-              layer,
-              !stores.equals("resources") && choices.has("replace", 25) ? "replace" : "merge");
-          files.putAll(overlay.files());
-          renderers.put(name, Renderer.running("kustomize", "build", parent + name));
-        });
+    plan.environments.forEach((name, layer) -> {
+      Kustomization overlay = new Kustomization(parent + name, "Kustomization");
+      overlay.set("namespace", "shop-" + name);
+      if (prefixed) {
+        overlay.set("namePrefix", name + "-");
+      }
+      overlay.add("resources", "../../base");
+      overlay.add("images", map("name", manifests.image(), "newTag", "1.4.2"));
+      addPatch(overlay, layer, "components/tuning-" + (renderers.size() + 1));
+      addStores(
+          overlay,
+          layer,
+          !stores.equals("resources") && choices.has("replace", 25) ? "replace" : "merge");
+      files.putAll(overlay.files());
+      renderers.put(name, Renderer.running("kustomize", "build", parent + name));
+    });
     return new Deployment(files, renderers);
   }
 

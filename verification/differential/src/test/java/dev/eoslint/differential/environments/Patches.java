@@ -52,15 +52,14 @@ record Patches(Manifests manifests, Choices choices) {
     operations.add(map("op", "replace", "path", "/spec/replicas", "value", 3));
     layer
         .variables()
-        .forEach(
-            (name, value) -> {
-              if (inBase.contains(name)) {
-                int index = manifests.references(base).size() + inBase.indexOf(name);
-                operations.add(operation("replace", "/env/" + index + "/value", value));
-              } else {
-                operations.add(operation("add", "/env/-", map("name", name, "value", value)));
-              }
-            });
+        .forEach((name, value) -> {
+          if (inBase.contains(name)) {
+            int index = manifests.references(base).size() + inBase.indexOf(name);
+            operations.add(operation("replace", "/env/" + index + "/value", value));
+          } else {
+            operations.add(operation("add", "/env/-", map("name", name, "value", value)));
+          }
+        });
     if (!layer.arguments().isEmpty()) {
       operations.add(operation("add", "/args", args(layer)));
     }

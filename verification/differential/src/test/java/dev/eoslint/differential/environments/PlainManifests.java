@@ -14,14 +14,13 @@ final class PlainManifests {
     boolean oneFile = choices.has("one-manifest", 30);
     Map<String, String> files = new TreeMap<>();
     Map<String, Renderer> renderers = new TreeMap<>();
-    plan.environments.forEach(
-        (name, layer) -> {
-          Map<String, String> objects = objects(plan, layer.over(plan.base));
-          String all = String.join("---\n", objects.values());
-          Map<String, String> texts = oneFile ? Map.of(plan.name, all) : objects;
-          texts.forEach((file, text) -> files.put(root + name + "/" + file + ".yaml", text));
-          renderers.put(name, repository -> all);
-        });
+    plan.environments.forEach((name, layer) -> {
+      Map<String, String> objects = objects(plan, layer.over(plan.base));
+      String all = String.join("---\n", objects.values());
+      Map<String, String> texts = oneFile ? Map.of(plan.name, all) : objects;
+      texts.forEach((file, text) -> files.put(root + name + "/" + file + ".yaml", text));
+      renderers.put(name, repository -> all);
+    });
     return new Deployment(files, renderers);
   }
 

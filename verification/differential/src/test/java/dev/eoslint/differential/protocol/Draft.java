@@ -53,10 +53,9 @@ final class Draft {
       return referredTo(reference).stream().map(each -> each.within(line)).toList();
     }
     String code =
-        reference.replaceAll(
-            piece ->
-                Matcher.quoteReplacement(
-                    referredTo(piece).stream().map(Line::code).collect(Collectors.joining())));
+        reference.replaceAll(piece ->
+            Matcher.quoteReplacement(
+                referredTo(piece).stream().map(Line::code).collect(Collectors.joining())));
     return List.of(
         new Line(
             code.replace(")  {", ") {").replace(") ;", ");"), line.addedBy(), line.removedBy()));

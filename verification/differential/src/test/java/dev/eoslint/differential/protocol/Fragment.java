@@ -67,9 +67,8 @@ record Fragment(
 
   boolean fits(Set<String> traits) {
     return needs.stream()
-        .allMatch(
-            need ->
-                need.startsWith("!") ? !traits.contains(need.substring(1)) : traits.contains(need));
+        .allMatch(need ->
+            need.startsWith("!") ? !traits.contains(need.substring(1)) : traits.contains(need));
   }
 
   @Override

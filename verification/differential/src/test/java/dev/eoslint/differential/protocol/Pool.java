@@ -21,15 +21,14 @@ final class Pool extends AbstractExecutorService {
   @Override
   public void execute(Runnable task) {
     Thread thread =
-        tasks.newThread(
-            () -> {
-              free.acquireUninterruptibly();
-              try {
-                task.run();
-              } finally {
-                free.release();
-              }
-            });
+        tasks.newThread(() -> {
+          free.acquireUninterruptibly();
+          try {
+            task.run();
+          } finally {
+            free.release();
+          }
+        });
     threads.add(thread);
     thread.start();
   }

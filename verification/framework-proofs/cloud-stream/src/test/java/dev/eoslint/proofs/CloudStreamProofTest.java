@@ -80,19 +80,17 @@ final class CloudStreamProofTest {
       assertThat(run.producers)
           .isNotEmpty()
           .noneMatch(ProducerFactory::transactionCapable)
-          .allSatisfy(
-              factory ->
-                  assertThat(factory.getConfigurationProperties()).containsEntry("acks", "1"));
+          .allSatisfy(factory ->
+              assertThat(factory.getConfigurationProperties()).containsEntry("acks", "1"));
       assertThat(run.consumers)
           .singleElement()
-          .satisfies(
-              factory ->
-                  assertThat(factory.getConfigurationProperties())
-                      .containsEntry("enable.auto.commit", false)
-                      .containsEntry("isolation.level", "read_uncommitted")
-                      .containsEntry("auto.offset.reset", "latest")
-                      .hasEntrySatisfying(
-                          "group.id", id -> assertThat(id).asString().startsWith("anonymous.")));
+          .satisfies(factory ->
+              assertThat(factory.getConfigurationProperties())
+                  .containsEntry("enable.auto.commit", false)
+                  .containsEntry("isolation.level", "read_uncommitted")
+                  .containsEntry("auto.offset.reset", "latest")
+                  .hasEntrySatisfying(
+                      "group.id", id -> assertThat(id).asString().startsWith("anonymous.")));
       run.producers.forEach(ProducerFactory::reset);
       assertThat(run.intake.end()).isZero();
     }
@@ -131,10 +129,9 @@ final class CloudStreamProofTest {
       assertThat(run.journal.committed()).containsExactly("next");
       assertThat(run.assigned.committed()).containsExactly("assigned next");
       assertThat(run.parked.values(IsolationLevel.READ_COMMITTED)).containsExactly("broken");
-      assertThatThrownBy(
-              () ->
-                  run.bean(dev.eoslint.proofs.cloudstream.fixed.Reception.class)
-                      .open(BinderRun.OVERSIZED))
+      assertThatThrownBy(() ->
+              run.bean(dev.eoslint.proofs.cloudstream.fixed.Reception.class)
+                  .open(BinderRun.OVERSIZED))
           .hasRootCauseInstanceOf(RecordTooLargeException.class);
     }
   }

@@ -9,7 +9,8 @@ final class Clients {
       """
       for (TopicPartition polled : records.partitions()) {
       consumer.seek(polled, records.records(polled).get(0).offset());
-      }""";
+      }\
+      """;
 
   private Clients() {}
 
@@ -29,7 +30,8 @@ final class Clients {
             props.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class);
             props.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class);
             return props;
-            }""",
+            }\
+            """,
             autoCommit));
   }
 
@@ -48,7 +50,8 @@ final class Clients {
             props.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
             props.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
             return props;
-            }""",
+            }\
+            """,
             transactional ? id : ""));
   }
 
@@ -67,7 +70,8 @@ final class Clients {
             consumer.seek(partition, offset.offset());
             }
             }
-            }"""));
+            }\
+            """));
     return "rewind();";
   }
 
@@ -85,7 +89,8 @@ final class Clients {
         List<ConsumerRecord<String, String>> slice = records.records(partition);
         ConsumerRecord<String, String> last = slice.get(slice.size() - 1);
         $
-        }""",
+        }\
+        """,
         body);
   }
 
@@ -103,7 +108,8 @@ final class Clients {
             while (true) {
             ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(500));
             $
-            }""",
+            }\
+            """,
             afterPoll);
     Code body = start.then(loop);
     owner.method(

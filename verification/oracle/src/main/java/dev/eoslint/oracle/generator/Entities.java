@@ -52,7 +52,8 @@ enum Entities {
           @Transactional
           @Modifying
           @Query("UPDATE Wallet w SET w.balance = w.balance + ?2 WHERE w.id = ?1")
-          void add(String id, long amount);""";
+          void add(String id, long amount);\
+          """;
       default -> "";
     };
   }
@@ -71,7 +72,8 @@ enum Entities {
               ~
               public void setBalance(long balance) {
               this.balance = balance;
-              }""";
+              }\
+              """;
           case RECEIPT ->
               """
               @Id private String id;
@@ -82,7 +84,8 @@ enum Entities {
               public Receipt(String id, long amount) {
               this.id = id;
               this.amount = amount;
-              }""";
+              }\
+              """;
           case BOOKING ->
               """
               @Id @GeneratedValue(strategy = GenerationType.IDENTITY) private Long id;
@@ -94,7 +97,8 @@ enum Entities {
               public Booking(String payment, long amount) {
               this.payment = payment;
               this.amount = amount;
-              }""";
+              }\
+              """;
           case MARK ->
               """
               @Id private String id;
@@ -103,7 +107,8 @@ enum Entities {
               ~
               public ProcessedEvent(String id) {
               this.id = id;
-              }""";
+              }\
+              """;
           case OUTBOX ->
               """
               @Id private String id;
@@ -120,7 +125,8 @@ enum Entities {
               ~
               public void setSent(boolean sent) {
               this.sent = sent;
-              }""";
+              }\
+              """;
         };
     return Code.of("@Entity\n@Table(name = \"$\")\npublic class $ {\n$\n}", table, type, members);
   }

@@ -81,11 +81,10 @@ public final class Generator {
     classes.putAll(draft.types());
     draft
         .sharedTypes()
-        .forEach(
-            (name, text) ->
-                files.put(
-                    Program.SHARED_FOLDER + name + ".java",
-                    JavaFile.print(Program.SHARED_PACKAGE, text)));
+        .forEach((name, text) ->
+            files.put(
+                Program.SHARED_FOLDER + name + ".java",
+                JavaFile.print(Program.SHARED_PACKAGE, text)));
     classes.forEach(
         (name, text) -> files.put(Program.pathOf(id, name), JavaFile.print(packageName, text)));
     files.put(

@@ -43,12 +43,13 @@ final class Inbox {
       Code claim =
           Code.of(
               """
-          boolean fresh = true;
-          try {
-          $.saveAndFlush(new ProcessedEvent($));
-          } catch (DataIntegrityViolationException duplicate) {
-          fresh = false;
-          }""",
+              boolean fresh = true;
+              try {
+              $.saveAndFlush(new ProcessedEvent($));
+              } catch (DataIntegrityViolationException duplicate) {
+              fresh = false;
+              }\
+              """,
               marks.apply(scope),
               key);
       return claim.then(when("fresh", "!fresh", scope, inner));

@@ -140,7 +140,8 @@ final class Listener {
                   group-id: billing
                   auto-offset-reset: earliest
                   isolation-level: read_committed
-            $$$""",
+            $$$\
+            """,
             draft.input == Input.PAYMENT ? Code.of(json, packageName) : "",
             listener.isEmpty() ? "" : "    listener:\n" + listener,
             producer.isEmpty() ? "" : "    producer:\n" + producer)
@@ -154,7 +155,8 @@ final class Listener {
         @Bean
         RestClient rest(RestClient.Builder builder) {
         return builder.baseUrl("http://billing.example").build();
-        }""";
+        }\
+        """;
     // Spring Boot adds a manager for Kafka, and @Transactional is to mean the database.
     String manager =
         """
@@ -163,7 +165,8 @@ final class Listener {
         @Primary
         JdbcTransactionManager transactionManager(DataSource dataSource) {
         return new JdbcTransactionManager(dataSource);
-        }""";
+        }\
+        """;
     return Code.of(
             """
             @SpringBootApplication
@@ -173,7 +176,8 @@ final class Listener {
             }
             $
             $
-            }""",
+            }\
+            """,
             draft.uses("charges") ? client : "",
             draft.transactional ? manager : "")
         .text();

@@ -148,7 +148,8 @@ final class PlainLoop {
         ~
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
-        }""";
+        }\
+        """;
     return Code.of(
         "consumer.subscribe(List.of(\"$\")$);", Event.TOPIC, commitsOnRevoke ? listener : "");
   }

@@ -15,7 +15,8 @@ final class Relay {
       public static void main(String[] args) {
       SpringApplication.run(App.class, args);
       }
-      }""";
+      }\
+      """;
 
   private final Draft draft;
   private final Dice dice;

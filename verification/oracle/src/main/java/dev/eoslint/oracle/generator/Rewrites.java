@@ -170,7 +170,8 @@ final class Rewrites {
             static Envelope of($) {
             return new Envelope($, "billing");
             }
-            }""",
+            }\
+            """,
             input.type,
             input.parameter(),
             copies ? "new Payment(payment.id(), payment.amount())" : input.variable));
@@ -191,7 +192,8 @@ final class Rewrites {
             static Command of($) {
             return $ >= 0 ? new Charge($) : new Refund($);
             }
-            }""",
+            }\
+            """,
             input.type,
             input.type,
             input.parameter(),
@@ -204,7 +206,8 @@ final class Rewrites {
         switch (command) {
         case Command.Charge charge -> $
         case Command.Refund refund -> $
-        }""",
+        }\
+        """,
         input.variable,
         method.callWith("charge.item()"),
         method.callWith("refund.item()"));
@@ -226,7 +229,8 @@ final class Rewrites {
                 } finally {
                 log.debug("Took {} ns", System.nanoTime() - start);
                 }
-                }""",
+                }\
+                """,
                 body.throwsClause()));
     return Code.of("timed(() -> {\n$\n});", body);
   }

@@ -128,7 +128,8 @@ final class Steps {
             HttpRequest $ = HttpRequest.newBuilder(URI.create("http://billing.example/$"))
             $
             .POST(HttpRequest.BodyPublishers.ofString($))
-            .build();""",
+            .build();\
+            """,
             request,
             path,
             header,

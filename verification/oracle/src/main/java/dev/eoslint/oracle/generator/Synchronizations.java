@@ -44,7 +44,8 @@ final class Synchronizations {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
         @Override
         public void $
-        });""",
+        });\
+        """,
         method);
   }
 

@@ -63,7 +63,8 @@ final class TransactionalLoop {
                   """
                   for (TopicPartition partition : consumer.assignment()) {
                   offsets.put(partition, new OffsetAndMetadata(consumer.position(partition)));
-                  }""");
+                  }\
+                  """);
       default ->
           before =
               Code.of(
@@ -138,7 +139,8 @@ final class TransactionalLoop {
               transaction,
               """
               ConsumerRecord<String, String> first = records.iterator().next();
-              consumer.seek(new TopicPartition(first.topic(), first.partition()), first.offset());""");
+              consumer.seek(new TopicPartition(first.topic(), first.partition()), first.offset());\
+              """);
       case "abort-break" -> aborted(transaction, "break;");
       default -> aborted(transaction, "log.error(\"Aborted\", e);");
     };
@@ -162,7 +164,8 @@ final class TransactionalLoop {
         } catch (Exception e) {
         producer.abortTransaction();
         $
-        }""",
+        }\
+        """,
         transaction,
         recovery);
   }

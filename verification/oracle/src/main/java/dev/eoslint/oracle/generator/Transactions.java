@@ -90,7 +90,8 @@ final class Transactions {
             try (Connection connection = dataSource.getConnection()) {
             connection.setAutoCommit(false);
             $
-            }""",
+            }\
+            """,
             body)
         .withChecked(true);
   }

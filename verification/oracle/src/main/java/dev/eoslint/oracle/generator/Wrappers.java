@@ -30,7 +30,8 @@ final class Wrappers {
         }
         log.warn("Trying again", $);
         }
-        }""",
+        }\
+        """,
         attempt,
         attempt,
         body,

@@ -75,15 +75,14 @@ public record Program(
   /** Returns the places of the lines that pass a test, which gets them without indentation. */
   public List<String> linesWhere(Predicate<String> test) {
     List<String> places = new ArrayList<>();
-    files.forEach(
-        (path, text) -> {
-          List<String> lines = text.lines().toList();
-          for (int i = 0; i < lines.size(); i++) {
-            if (test.test(lines.get(i).strip())) {
-              places.add(path.substring(path.lastIndexOf('/') + 1) + ":" + (i + 1));
-            }
-          }
-        });
+    files.forEach((path, text) -> {
+      List<String> lines = text.lines().toList();
+      for (int i = 0; i < lines.size(); i++) {
+        if (test.test(lines.get(i).strip())) {
+          places.add(path.substring(path.lastIndexOf('/') + 1) + ":" + (i + 1));
+        }
+      }
+    });
     return List.copyOf(places);
   }
 

@@ -71,13 +71,12 @@ final class Compilation extends ClassLoader {
     for (Program program : programs) {
       program
           .files()
-          .forEach(
-              (path, text) -> {
-                // The runner does the wiring of App, which needs Spring Boot.
-                if (path.endsWith(".java") && !path.endsWith("/App.java")) {
-                  sources.put(path, source(path, substituted(text)));
-                }
-              });
+          .forEach((path, text) -> {
+            // The runner does the wiring of App, which needs Spring Boot.
+            if (path.endsWith(".java") && !path.endsWith("/App.java")) {
+              sources.put(path, source(path, substituted(text)));
+            }
+          });
     }
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter messages = new StringWriter();

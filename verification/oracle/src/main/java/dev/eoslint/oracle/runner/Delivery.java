@@ -17,14 +17,13 @@ final class Delivery<T> extends CompletableFuture<T> {
   @SuppressWarnings("FutureReturnValueIgnored") // The returned future takes over the result.
   static <T> Delivery<T> of(CompletableFuture<T> send, Life life) {
     Delivery<T> delivery = new Delivery<>(life);
-    send.whenComplete(
-        (result, failure) -> {
-          if (failure == null) {
-            delivery.complete(result);
-          } else {
-            delivery.completeExceptionally(failure);
-          }
-        });
+    send.whenComplete((result, failure) -> {
+      if (failure == null) {
+        delivery.complete(result);
+      } else {
+        delivery.completeExceptionally(failure);
+      }
+    });
     return delivery;
   }
 

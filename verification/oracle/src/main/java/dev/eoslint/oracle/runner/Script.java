@@ -78,15 +78,13 @@ final class Script {
   /** Returns the line of the program that takes the current step, unless a container does. */
   private static Optional<String> place() {
     return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(
-            frames ->
-                frames
-                    .takeWhile(frame -> frame.getDeclaringClass() != Subject.class)
-                    .filter(
-                        frame -> frame.getDeclaringClass().getClassLoader() instanceof Compilation)
-                    .filter(frame -> frame.getLineNumber() > 0)
-                    .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-                    .findFirst());
+        .walk(frames ->
+            frames
+                .takeWhile(frame -> frame.getDeclaringClass() != Subject.class)
+                .filter(frame -> frame.getDeclaringClass().getClassLoader() instanceof Compilation)
+                .filter(frame -> frame.getLineNumber() > 0)
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .findFirst());
   }
 
   /** Ends an outage, since the next process starts later. */

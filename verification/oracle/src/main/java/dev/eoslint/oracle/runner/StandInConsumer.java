@@ -160,14 +160,13 @@ final class StandInConsumer {
   private void giveUpPartitions() {
     if (assigned) {
       assigned = false;
-      listener.ifPresent(
-          known -> {
-            if (evicted) {
-              known.onPartitionsLost(partitions);
-            } else {
-              known.onPartitionsRevoked(partitions);
-            }
-          });
+      listener.ifPresent(known -> {
+        if (evicted) {
+          known.onPartitionsLost(partitions);
+        } else {
+          known.onPartitionsRevoked(partitions);
+        }
+      });
     }
   }
 

@@ -47,11 +47,10 @@ final class StandInProducer {
     this.transactional = commitFailures.length > 0;
     this.commitFailures = commitFailures.clone();
     this.writer = broker.writer(transactional);
-    life.atDeath(
-        () -> {
-          abortOnBroker();
-          writer.close();
-        });
+    life.atDeath(() -> {
+      abortOnBroker();
+      writer.close();
+    });
   }
 
   Producer<String, String> asProducer() {
@@ -99,24 +98,23 @@ final class StandInProducer {
       throw new KafkaException("The record was not accepted.");
     }
     Delivery<RecordMetadata> future = new Delivery<>(life);
-    life.sendLater(
-        () -> {
-          if (kind != Fault.Kind.FAILS_LATER && !aborting) {
-            writer.write(record.topic(), record.value());
-            retries.offer(record);
-          }
-          RecordMetadata metadata =
-              new RecordMetadata(new TopicPartition(record.topic(), 0), -1, 0, -1, 0, 0);
-          if (aborting || (kind != Fault.Kind.NONE && kind != Fault.Kind.CRASH_AFTER)) {
-            KafkaException failure = new TimeoutException("The record expired.");
-            state = transactional ? State.MUST_ABORT : state;
-            callback.onCompletion(metadata, failure);
-            future.completeExceptionally(failure);
-          } else {
-            callback.onCompletion(metadata, null);
-            future.complete(metadata);
-          }
-        });
+    life.sendLater(() -> {
+      if (kind != Fault.Kind.FAILS_LATER && !aborting) {
+        writer.write(record.topic(), record.value());
+        retries.offer(record);
+      }
+      RecordMetadata metadata =
+          new RecordMetadata(new TopicPartition(record.topic(), 0), -1, 0, -1, 0, 0);
+      if (aborting || (kind != Fault.Kind.NONE && kind != Fault.Kind.CRASH_AFTER)) {
+        KafkaException failure = new TimeoutException("The record expired.");
+        state = transactional ? State.MUST_ABORT : state;
+        callback.onCompletion(metadata, failure);
+        future.completeExceptionally(failure);
+      } else {
+        callback.onCompletion(metadata, null);
+        future.complete(metadata);
+      }
+    });
     life.end(kind);
     return future;
   }

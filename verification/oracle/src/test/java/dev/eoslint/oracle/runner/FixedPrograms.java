@@ -44,7 +44,8 @@ final class FixedPrograms {
               BODY
             }
           }
-        }"""
+        }\
+        """
             .replace("SETTINGS", transactional ? "\"transactional.id\", \"relay\"" : "")
             .replace("BODY", body)
             .replace("SEND", "producer.send(new ProducerRecord<>(\"out\", r.key(), r.value()))");
@@ -76,7 +77,8 @@ final class FixedPrograms {
               jdbc.update("UPDATE accounts SET balance = balance + ? WHERE id = ?", amount, id);
             }
           }
-        }"""
+        }\
+        """
             .replace("ON_LISTENER", onListener)
             .replace("ON_APPLY", onApply);
     String schema =
@@ -111,7 +113,8 @@ final class FixedPrograms {
           public void on(ConsumerRecord<String, String> r) {
             kafka.send("out", r.key(), r.value()).join();
           }
-        }"""
+        }\
+        """
             .replace("ON_LISTENER", onListener);
     String configuration =
         """
@@ -121,7 +124,8 @@ final class FixedPrograms {
             var recoverer = new DeadLetterPublishingRecoverer(kafka);
             HANDLER
           }
-        }"""
+        }\
+        """
             .replace("HANDLER", handler);
     return new Program(
         id,

@@ -16,10 +16,9 @@ public class AckInTask {
 
   @KafkaListener(topics = "${input}", groupId = "${group}")
   public void on(String id, Acknowledgment ack) {
-    CompletableFuture.runAsync(
-        () -> {
-          jdbc.update("MERGE INTO done KEY (id) VALUES (?)", id);
-          ack.acknowledge();
-        });
+    CompletableFuture.runAsync(() -> {
+      jdbc.update("MERGE INTO done KEY (id) VALUES (?)", id);
+      ack.acknowledge();
+    });
   }
 }

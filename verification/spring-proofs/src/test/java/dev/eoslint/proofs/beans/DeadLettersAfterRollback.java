@@ -20,14 +20,13 @@ public class DeadLettersAfterRollback {
     var deadLetters = new DeadLetterPublishingRecoverer(kafka);
     ConsumerAwareRecordRecoverer recoverer =
         (failed, consumer, cause) ->
-            kafka.executeInTransaction(
-                tx -> {
-                  deadLetters.accept(failed, consumer, cause);
-                  var partition = new TopicPartition(failed.topic(), failed.partition());
-                  var offsets = Map.of(partition, new OffsetAndMetadata(failed.offset() + 1));
-                  tx.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
-                  return null;
-                });
+            kafka.executeInTransaction(tx -> {
+              deadLetters.accept(failed, consumer, cause);
+              var partition = new TopicPartition(failed.topic(), failed.partition());
+              var offsets = Map.of(partition, new OffsetAndMetadata(failed.offset() + 1));
+              tx.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+              return null;
+            });
     return new DefaultAfterRollbackProcessor<>(recoverer, new FixedBackOff(0L, 1L));
   }
 }

@@ -26,15 +26,14 @@ public class PostInTaskInSteps {
   @KafkaListener(topics = "${input}", groupId = "${group}")
   public void on(String id) {
     steps.reach("received", id);
-    worker.submit(
-        () -> {
-          steps.reach("task started", id);
-          HttpRequest request =
-              HttpRequest.newBuilder(gateway).POST(HttpRequest.BodyPublishers.ofString(id)).build();
-          http.send(request, HttpResponse.BodyHandlers.discarding());
-          steps.reach("posted", id);
-          return null;
-        });
+    worker.submit(() -> {
+      steps.reach("task started", id);
+      HttpRequest request =
+          HttpRequest.newBuilder(gateway).POST(HttpRequest.BodyPublishers.ofString(id)).build();
+      http.send(request, HttpResponse.BodyHandlers.discarding());
+      steps.reach("posted", id);
+      return null;
+    });
     steps.reach("handed over", id);
   }
 }

@@ -17,11 +17,10 @@ public class RelayDeletingInTransaction implements Runnable {
   @Override
   public void run() {
     for (String id : jdbc.queryForList("SELECT id FROM outbox", String.class)) {
-      kafka.executeInTransaction(
-          tx -> {
-            tx.sendDefault(id);
-            return jdbc.update("DELETE FROM outbox WHERE id = ?", id);
-          });
+      kafka.executeInTransaction(tx -> {
+        tx.sendDefault(id);
+        return jdbc.update("DELETE FROM outbox WHERE id = ?", id);
+      });
     }
   }
 }

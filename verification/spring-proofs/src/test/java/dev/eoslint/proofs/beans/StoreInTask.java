@@ -15,9 +15,8 @@ public class StoreInTask {
 
   @KafkaListener(topics = "${input}", groupId = "${group}")
   public void on(String id) {
-    CompletableFuture.runAsync(
-        () -> {
-          jdbc.update("MERGE INTO done KEY (id) VALUES (?)", id);
-        });
+    CompletableFuture.runAsync(() -> {
+      jdbc.update("MERGE INTO done KEY (id) VALUES (?)", id);
+    });
   }
 }

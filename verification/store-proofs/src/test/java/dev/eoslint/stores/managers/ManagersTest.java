@@ -89,17 +89,14 @@ final class ManagersTest {
     assertThat(first.stream().flatMap(each -> each.objectionTo(each.outcomeIn(observed)).stream()))
         .isEmpty();
     assertThat(second).isNotEmpty();
-    second.forEach(
-        (before, after) -> {
-          assertThat(before.snippets()).as("%s", before).hasSize(1);
-          assertThat(after.outcomeIn(observed))
-              .as("pasted into %s", before)
-              .isEqualTo(Outcome.DATABASE);
-          assertThat(after.warnings()).as("pasted into %s", before).isEmpty();
-          assertThat(after.otherRules())
-              .as("pasted into %s", before)
-              .isSubsetOf(before.otherRules());
-        });
+    second.forEach((before, after) -> {
+      assertThat(before.snippets()).as("%s", before).hasSize(1);
+      assertThat(after.outcomeIn(observed))
+          .as("pasted into %s", before)
+          .isEqualTo(Outcome.DATABASE);
+      assertThat(after.warnings()).as("pasted into %s", before).isEmpty();
+      assertThat(after.otherRules()).as("pasted into %s", before).isSubsetOf(before.otherRules());
+    });
     System.out.printf("%d listeners linted, %d given code%n", first.size(), second.size());
   }
 

@@ -120,33 +120,32 @@ record Sources(String boot, Starter starter, Path root) {
                 starter.isRelational() ? "com.h2database:h2" : "")
             .filter(artifact -> !artifact.isEmpty())
             .map(artifact -> artifact.split(":", 0))
-            .map(
-                parts ->
-                    "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>\n"
-                        .formatted(
-                            parts[0],
-                            parts[1],
-                            parts.length > 2 ? "<version>" + parts[2] + "</version>" : ""))
+            .map(parts ->
+                "    <dependency><groupId>%s</groupId><artifactId>%s</artifactId>%s</dependency>\n"
+                    .formatted(
+                        parts[0],
+                        parts[1],
+                        parts.length > 2 ? "<version>" + parts[2] + "</version>" : ""))
             .collect(joining());
     return """
-        <project>
-          <modelVersion>4.0.0</modelVersion>
-          <parent>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-parent</artifactId>
-            <version>%s</version>
-            <relativePath/>
-          </parent>
-          <groupId>example</groupId>
-          <artifactId>%s</artifactId>
-          <properties>
-            <java.version>17</java.version>
-            %s
-          </properties>
-          <dependencies>
-        %s  </dependencies>
-        </project>
-        """
+    <project>
+      <modelVersion>4.0.0</modelVersion>
+      <parent>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-parent</artifactId>
+        <version>%s</version>
+        <relativePath/>
+      </parent>
+      <groupId>example</groupId>
+      <artifactId>%s</artifactId>
+      <properties>
+        <java.version>17</java.version>
+        %s
+      </properties>
+      <dependencies>
+    %s  </dependencies>
+    </project>
+    """
         .formatted(
             boot,
             starter + "-" + boot,

@@ -58,16 +58,16 @@ enum Use {
           default -> starter.write;
         };
     return """
-        @Component
-        public class %s {
+    @Component
+    public class %s {
+    %s
+      @KafkaListener(topics = "released", groupId = "seats")
+      %s
+      public void on(String id) {
         %s
-          @KafkaListener(topics = "released", groupId = "seats")
-          %s
-          public void on(String id) {
-            %s
-          }
-        }
-        """
+      }
+    }
+    """
         .formatted(className(), fields, annotation, body);
   }
 }

@@ -32,11 +32,10 @@ record CallItems(MainFindings findings, Objections objections) {
     Optional<Finding> finding =
         findings
             .about(MainCheck.EFFECTS, site)
-            .filter(
-                each ->
-                    each.site().equals(site)
-                        || effect.isUnguarded()
-                        || objections.claimsForAnotherSystem(effect));
+            .filter(each ->
+                each.site().equals(site)
+                    || effect.isUnguarded()
+                    || objections.claimsForAnotherSystem(effect));
     if (finding.isPresent()) {
       return MainFindings.itemOf(
           finding.get(), Items.EFFECTS, info -> MainFindings.undecided(info, Items.EFFECTS));
@@ -65,11 +64,10 @@ record CallItems(MainFindings findings, Objections objections) {
         passed(effect, site)
             .filter(any -> objection.isEmpty())
             .or(() -> declared(effect, site))
-            .or(
-                () ->
-                    objection
-                        .filter(each -> !each.onlyLoss())
-                        .map(each -> disputed(effect, site, each)))
+            .or(() ->
+                objection
+                    .filter(each -> !each.onlyLoss())
+                    .map(each -> disputed(effect, site, each)))
             .orElseGet(() -> withoutGrounds(effect, site)));
   }
 
@@ -127,10 +125,9 @@ record CallItems(MainFindings findings, Objections objections) {
         .filter(guard -> holds(guard, effect))
         .sorted(
             Comparator.comparing(guard -> guard.kind() != IdempotencyEvidence.Kind.DUPLICATE_CHECK))
-        .flatMap(
-            guard ->
-                guard.grounds().stream()
-                    .map(grounds -> Items.EFFECTS.passed(site, grounds, guarded(effect, guard))))
+        .flatMap(guard ->
+            guard.grounds().stream()
+                .map(grounds -> Items.EFFECTS.passed(site, grounds, guarded(effect, guard))))
         .findFirst();
   }
 
@@ -198,17 +195,16 @@ record CallItems(MainFindings findings, Objections objections) {
             .filter(IdempotencyEvidence::accepted)
             .findFirst()
             .map(guard -> doubtOf(guard, effect))
-            .orElseGet(
-                () ->
-                    switch (effect.repetition()) {
-                      case SAME_END_STATE ->
-                          "'%s' is not seen to write the same data under the same key in a retry."
-                              .formatted(effect.call());
-                      case ADDS_ANOTHER_EFFECT ->
-                          "No abort undoes '%s', and %s.".formatted(effect.call(), effect.reason());
-                      case ADDS_OR_FAILS, UNDECIDED, READS_ONLY ->
-                          "It is not known what a repeat of '%s' does.".formatted(effect.call());
-                    });
+            .orElseGet(() ->
+                switch (effect.repetition()) {
+                  case SAME_END_STATE ->
+                      "'%s' is not seen to write the same data under the same key in a retry."
+                          .formatted(effect.call());
+                  case ADDS_ANOTHER_EFFECT ->
+                      "No abort undoes '%s', and %s.".formatted(effect.call(), effect.reason());
+                  case ADDS_OR_FAILS, UNDECIDED, READS_ONLY ->
+                      "It is not known what a repeat of '%s' does.".formatted(effect.call());
+                });
     return Items.EFFECTS.notChecked(
         site, reason, SettingsEntry.stepFor(effect), showing(SettingsEntry.snippetOf(effect)));
   }

@@ -49,10 +49,9 @@ record CheckedConsumers(KafkaApplication application, ReadApplication read, Main
             .toList();
     Stream.concat(application.consumers().stream(), unseenConsumers(written).stream())
         .filter(each -> !placed.contains(each.creation()))
-        .filter(
-            each ->
-                mayRead(each, written)
-                    || findings.about(MainCheck.ISOLATION_LEVEL, each.creation()).isPresent())
+        .filter(each ->
+            mayRead(each, written)
+                || findings.about(MainCheck.ISOLATION_LEVEL, each.creation()).isPresent())
         .forEach(each -> parts.put(each, Part.READER));
     return parts;
   }
@@ -66,12 +65,10 @@ record CheckedConsumers(KafkaApplication application, ReadApplication read, Main
     List<Value> topics = consumer.topics().isEmpty() ? List.of(Value.unknown()) : consumer.topics();
     return (consumer.readsRecords() || consumer.subscribes())
         && topics.stream()
-            .anyMatch(
-                topic ->
-                    written.stream()
-                        .anyMatch(
-                            other ->
-                                topic.sameMeaning(other) || TopicNames.mayBeSame(topic, other)));
+            .anyMatch(topic ->
+                written.stream()
+                    .anyMatch(
+                        other -> topic.sameMeaning(other) || TopicNames.mayBeSame(topic, other)));
   }
 
   /**

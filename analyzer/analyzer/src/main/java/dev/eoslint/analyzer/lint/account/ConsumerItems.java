@@ -39,14 +39,12 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
         ofOffsetsWithoutConsumer(),
         new CheckedConsumers(application, read, findings)
             .all().entrySet().stream()
-                .flatMap(
-                    each ->
-                        BOTH.stream()
-                            .filter(
-                                setting ->
-                                    each.getValue() != Part.READER
-                                        || setting == MainSetting.ISOLATION_LEVEL)
-                            .flatMap(setting -> of(each.getKey(), each.getValue(), setting))));
+                .flatMap(each ->
+                    BOTH.stream()
+                        .filter(setting ->
+                            each.getValue() != Part.READER
+                                || setting == MainSetting.ISOLATION_LEVEL)
+                        .flatMap(setting -> of(each.getKey(), each.getValue(), setting))));
   }
 
   private Stream<CheckedItem> ofOffsetsWithoutConsumer() {
@@ -66,17 +64,15 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
         .filter(each -> !assumed.contains(each.begin()))
         .filter(each -> each.offsetCommits().stream().map(Action::site).noneMatch(joined::contains))
         .flatMap(each -> each.offsetCommits().stream().limit(1))
-        .flatMap(
-            offsets ->
-                BOTH.stream()
-                    .map(
-                        setting ->
-                            new Items(MainCheck.of(setting))
-                                .notChecked(
-                                    offsets.site(),
-                                    "The consumer of these offsets was not found, so its %s is not known."
-                                        .formatted(setting.key()),
-                                    SafeSetting.REVIEW)));
+        .flatMap(offsets ->
+            BOTH.stream()
+                .map(setting ->
+                    new Items(MainCheck.of(setting))
+                        .notChecked(
+                            offsets.site(),
+                            "The consumer of these offsets was not found, so its %s is not known."
+                                .formatted(setting.key()),
+                            SafeSetting.REVIEW)));
   }
 
   private Stream<CheckedItem> of(Consumer consumer, Part part, MainSetting setting) {
@@ -154,12 +150,11 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
         commitOfFramework(consumer)
             .filter(any -> setting == MainSetting.AUTO_COMMIT)
             .map(gap -> items.notChecked(gap.site(), gap.reason(), gap.remedy()))
-            .orElseGet(
-                () ->
-                    items.passed(
-                        site,
-                        groundsOf(candidate),
-                        "%s is %s%s.".formatted(key, safe, conditionOf(candidate)))));
+            .orElseGet(() ->
+                items.passed(
+                    site,
+                    groundsOf(candidate),
+                    "%s is %s%s.".formatted(key, safe, conditionOf(candidate)))));
   }
 
   /** Returns the item at the input that has hidden the consumer's settings, for both keys alike. */

@@ -28,11 +28,10 @@ record DisputedSettings(
     ApplicationModule module = modules.owning(item.site().file());
     Optional<CoverageGap> doubt =
         gaps.stream()
-            .filter(
-                gap ->
-                    gap.kind() == CoverageGap.Kind.UNKNOWN_SETTING
-                        && !gap.headline()
-                        && gap.site().equals(item.site()))
+            .filter(gap ->
+                gap.kind() == CoverageGap.Kind.UNKNOWN_SETTING
+                    && !gap.headline()
+                    && gap.site().equals(item.site()))
             .findFirst();
     if (outside.mayReplace(item.check(), module)
         || isReplacedInAFile(item, module)
@@ -52,10 +51,9 @@ record DisputedSettings(
 
   private Stream<CheckedItem> failures(MainCheck check, ApplicationModule module) {
     return followed.stream()
-        .filter(
-            item ->
-                item.check() == check
-                    && item.outcome() == CheckedItem.Outcome.FAILED
-                    && modules.owning(item.site().file()).equals(module));
+        .filter(item ->
+            item.check() == check
+                && item.outcome() == CheckedItem.Outcome.FAILED
+                && modules.owning(item.site().file()).equals(module));
   }
 }

@@ -52,10 +52,9 @@ final class EffectItems {
     notRun.forEach(item -> byBegin.remove(item.site(), List.of()));
     List<SenderEffect> rolledBack =
         application.transactionWork().senderEffects().stream()
-            .filter(
-                each ->
-                    each.inDatabaseTransaction()
-                        && each.effect().repetition() != Effect.Repetition.READS_ONLY)
+            .filter(each ->
+                each.inDatabaseTransaction()
+                    && each.effect().repetition() != Effect.Repetition.READS_ONLY)
             .toList();
     rolledBack.forEach(each -> byBegin.remove(each.transaction(), List.of()));
     PartialTransactions partial = new PartialTransactions(application, findings);
@@ -73,11 +72,9 @@ final class EffectItems {
             gapsOf(Grounds.GapKind.UNPROVEN_INBOX),
             byBegin.entrySet().stream()
                 .flatMap(each -> of(each.getKey(), each.getValue()))
-                .filter(
-                    item ->
-                        item.outcome() == CheckedItem.Outcome.FAILED
-                            || divergent.stream()
-                                .noneMatch(open -> open.site().equals(item.site()))),
+                .filter(item ->
+                    item.outcome() == CheckedItem.Outcome.FAILED
+                        || divergent.stream().noneMatch(open -> open.site().equals(item.site()))),
             unread.beside(
                 Stream.of(
                         byBegin.values().stream().flatMap(List::stream),
@@ -141,11 +138,9 @@ final class EffectItems {
         .findFirst()
         .or(() -> findings.about(MainCheck.EFFECTS, own).map(Finding::site))
         .filter(place -> !place.equals(own))
-        .map(
-            place ->
-                Items.EFFECTS.notApplicable(
-                    own,
-                    "'%s' shares the outcome at %s.".formatted(effect.call(), place.briefly())))
+        .map(place ->
+            Items.EFFECTS.notApplicable(
+                own, "'%s' shares the outcome at %s.".formatted(effect.call(), place.briefly())))
         .stream();
   }
 

@@ -36,10 +36,9 @@ record IdItems(KafkaApplication application, MainFindings findings) {
     Finding finding =
         findings
             .about(MainCheck.TRANSACTIONAL_ID, site)
-            .filter(
-                each ->
-                    each.site().equals(site)
-                        || Provenance.isSameInEveryInstance(id, producer.module(), application))
+            .filter(each ->
+                each.site().equals(site)
+                    || Provenance.isSameInEveryInstance(id, producer.module(), application))
             .orElse(null);
     if (finding != null) {
       return MainFindings.itemOf(finding, Items.IDS, info -> ofInfo(info, id, producer));

@@ -80,27 +80,24 @@ public final class ListenerPlaces {
           && listeners.stream().noneMatch(flow -> doubtsInboxAt(site, flow))) {
         Map<Site, String> names = new LinkedHashMap<>();
         listeners.stream()
-            .filter(
-                flow ->
-                    getsTo(site, flow)
-                        || transactions.getOrDefault(site, Set.of()).contains(flow.entry()))
+            .filter(flow ->
+                getsTo(site, flow)
+                    || transactions.getOrDefault(site, Set.of()).contains(flow.entry()))
             .sorted(byConcernWith(site))
             .forEach(flow -> names.putIfAbsent(flow.entry(), flow.origin().name()));
         uses.put(
             site,
             names.entrySet().stream()
-                .map(
-                    each ->
-                        new Use(each.getKey(), each.getValue(), marks.next(site, each.getValue())))
+                .map(each ->
+                    new Use(each.getKey(), each.getValue(), marks.next(site, each.getValue())))
                 .toList());
       }
     }
     Map<Site, SuggestedFix> fixes = new HashMap<>();
     for (Flow flow : listeners) {
-      adviser.ifPresent(
-          rule ->
-              fixes.computeIfAbsent(
-                  flow.entry(), first -> rule.forDatabaseWrites(flow, read.application())));
+      adviser.ifPresent(rule ->
+          fixes.computeIfAbsent(
+              flow.entry(), first -> rule.forDatabaseWrites(flow, read.application())));
     }
     return new ListenerPlaces(uses, workIn(read), fixes);
   }
@@ -128,21 +125,18 @@ public final class ListenerPlaces {
   private static Map<Site, Set<Site>> transactionsAround(ReadApplication read) {
     Map<Site, Set<Site>> begins = new HashMap<>();
     TransactionEffects.byBegin(read.application())
-        .forEach(
-            (begin, effects) ->
-                effects.forEach(
-                    effect ->
-                        begins
-                            .computeIfAbsent(CallItems.inOwnCode(effect), first -> new HashSet<>())
-                            .add(begin)));
+        .forEach((begin, effects) ->
+            effects.forEach(effect ->
+                begins
+                    .computeIfAbsent(CallItems.inOwnCode(effect), first -> new HashSet<>())
+                    .add(begin)));
     read.application()
         .transactionWork()
         .unreadCalls()
-        .forEach(
-            call ->
-                begins
-                    .computeIfAbsent(call.site(), first -> new HashSet<>())
-                    .addAll(call.transactions()));
+        .forEach(call ->
+            begins
+                .computeIfAbsent(call.site(), first -> new HashSet<>())
+                .addAll(call.transactions()));
     return begins;
   }
 
@@ -157,9 +151,8 @@ public final class ListenerPlaces {
 
   /** Returns an order that begins with the listeners that have such a gap at the place. */
   private static Comparator<Flow> havingGap(Site place, Predicate<Grounds.Gap> such) {
-    return Comparator.comparing(
-        flow ->
-            flow.grounds().gaps().stream().filter(such).noneMatch(gap -> gap.site().equals(place)));
+    return Comparator.comparing(flow ->
+        flow.grounds().gaps().stream().filter(such).noneMatch(gap -> gap.site().equals(place)));
   }
 
   private static boolean getsTo(Site place, Flow flow) {
@@ -206,12 +199,11 @@ public final class ListenerPlaces {
             .filter(cause -> isOfMany(cause, open))
             .collect(Collectors.toSet());
     Map<CheckedItem, CheckedItem> reviewed = new HashMap<>();
-    open.forEach(
-        (item, own) -> {
-          if (!own.isEmpty() && item.cause().filter(shared::contains).isEmpty()) {
-            reviewed.put(item, item.reviewedAs(placeOf(item, own)));
-          }
-        });
+    open.forEach((item, own) -> {
+      if (!own.isEmpty() && item.cause().filter(shared::contains).isEmpty()) {
+        reviewed.put(item, item.reviewedAs(placeOf(item, own)));
+      }
+    });
     return reviewed;
   }
 

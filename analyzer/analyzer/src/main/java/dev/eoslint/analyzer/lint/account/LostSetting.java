@@ -106,26 +106,20 @@ record LostSetting(Cause cause, Site site, List<String> variables) {
         .flatMap(sources::file)
         .map(sources::text)
         .filter(text -> site.endLine() <= text.lineCount())
-        .map(
-            text ->
-                text.content()
-                    .substring(
-                        text.offset(site.startLine(), site.startColumn()),
-                        text.offset(site.endLine(), site.endColumn())))
+        .map(text ->
+            text.content()
+                .substring(
+                    text.offset(site.startLine(), site.startColumn()),
+                    text.offset(site.endLine(), site.endColumn())))
         .filter(code -> code.contains("(") && !code.startsWith("@") && !code.contains("\"\"\""))
-        .map(
-            code ->
-                STRING
-                    .matcher(code)
-                    .replaceAll(string -> NAME.matcher(string.group()).matches() ? "$0" : "..."))
-        .map(
-            code ->
-                code.replaceAll("\\s*\\R\\s*(?=\\.)", "")
-                    .replaceAll("\\s+", " ")
-                    .replace("( ", "("))
-        .map(
-            code ->
-                code.length() <= LONGEST_QUOTE ? code : code.substring(0, LONGEST_QUOTE) + "...")
+        .map(code ->
+            STRING
+                .matcher(code)
+                .replaceAll(string -> NAME.matcher(string.group()).matches() ? "$0" : "..."))
+        .map(code ->
+            code.replaceAll("\\s*\\R\\s*(?=\\.)", "").replaceAll("\\s+", " ").replace("( ", "("))
+        .map(code ->
+            code.length() <= LONGEST_QUOTE ? code : code.substring(0, LONGEST_QUOTE) + "...")
         .map(code -> "'" + code + "'");
   }
 }

@@ -88,16 +88,15 @@ public record MainCheckAccount(boolean surveyed, List<CheckedItem> items) {
     Map<Place, String> reasons = new HashMap<>();
     findings.forEach(
         (finding, why) -> finding.unfolded().forEach(part -> reasons.put(new Place(part), why)));
-    return map(
-        item ->
-            switch (item.outcome()) {
-              case FAILED -> withoutClosed(item, reasons);
-              case NOT_CHECKED ->
-                  Optional.ofNullable(reasons.get(new Place(RULE, item.site())))
-                      .map(item::accepted)
-                      .orElse(item);
-              case ACCEPTED, PASSED, NOT_APPLICABLE -> item;
-            });
+    return map(item ->
+        switch (item.outcome()) {
+          case FAILED -> withoutClosed(item, reasons);
+          case NOT_CHECKED ->
+              Optional.ofNullable(reasons.get(new Place(RULE, item.site())))
+                  .map(item::accepted)
+                  .orElse(item);
+          case ACCEPTED, PASSED, NOT_APPLICABLE -> item;
+        });
   }
 
   private static CheckedItem withoutClosed(CheckedItem item, Map<Place, String> reasons) {

@@ -45,25 +45,20 @@ final class MainFindings {
             .collect(Collectors.groupingBy(Finding::site));
     findings.stream()
         .sorted()
-        .forEach(
-            finding ->
-                MainCheck.of(finding.rule())
-                    .ifPresent(
-                        check -> {
-                          byOwnPlace
+        .forEach(finding ->
+            MainCheck.of(finding.rule())
+                .ifPresent(check -> {
+                  byOwnPlace
+                      .computeIfAbsent(new Place(check, finding.site()), first -> new ArrayList<>())
+                      .add(finding);
+                  finding
+                      .related()
+                      .forEach(place ->
+                          byRelatedPlace
                               .computeIfAbsent(
-                                  new Place(check, finding.site()), first -> new ArrayList<>())
-                              .add(finding);
-                          finding
-                              .related()
-                              .forEach(
-                                  place ->
-                                      byRelatedPlace
-                                          .computeIfAbsent(
-                                              new Place(check, place.site()),
-                                              first -> new ArrayList<>())
-                                          .add(finding));
-                        }));
+                                  new Place(check, place.site()), first -> new ArrayList<>())
+                              .add(finding));
+                }));
   }
 
   /** Takes the findings that only the settings keep from failing a run. */
@@ -71,11 +66,9 @@ final class MainFindings {
     Predicate<Finding> counts = turnedDown.or(MainFindings::fails);
     return byOwnPlace.entrySet().stream()
         .filter(each -> each.getValue().stream().anyMatch(counts))
-        .map(
-            each ->
-                new Items(each.getKey().check())
-                    .failed(
-                        each.getKey().site(), each.getValue().stream().filter(counts).toList()));
+        .map(each ->
+            new Items(each.getKey().check())
+                .failed(each.getKey().site(), each.getValue().stream().filter(counts).toList()));
   }
 
   /** Returns the most severe finding at each place of a check. */
@@ -110,10 +103,9 @@ final class MainFindings {
     }
     List<Finding> about =
         ofSkippedWork.stream()
-            .filter(
-                finding ->
-                    placesOf(finding)
-                        .anyMatch(place -> place.equals(item.site()) || checks.contains(place)))
+            .filter(finding ->
+                placesOf(finding)
+                    .anyMatch(place -> place.equals(item.site()) || checks.contains(place)))
             .toList();
     List<Finding> failing = about.stream().filter(MainFindings::fails).toList();
     return failing.isEmpty()

@@ -29,10 +29,9 @@ record ModuleGaps(List<CoverageGap> gaps, Modules modules) {
         gaps.stream()
             .filter(gap -> gap.kind() == CoverageGap.Kind.UNKNOWN_SETTING)
             .filter(gap -> gap.pipelines().isEmpty() && !accounted.contains(gap.site().file()))
-            .flatMap(
-                gap ->
-                    Stream.of(MainSetting.values())
-                        .map(setting -> new Items(MainCheck.of(setting)).notChecked(gap))));
+            .flatMap(gap ->
+                Stream.of(MainSetting.values())
+                    .map(setting -> new Items(MainCheck.of(setting)).notChecked(gap))));
   }
 
   /**

@@ -48,23 +48,19 @@ final class Objections {
   private void add(Grounds grounds) {
     grounds
         .gaps()
-        .forEach(
-            gap ->
-                add(
-                    gap.site(),
-                    new Objection(
-                        gap.reason(),
-                        Optional.of(gap.remedy()),
-                        gap.doubt() == Grounds.Doubt.LOSS
-                            || gap.kind() == Grounds.GapKind.UNREACHED_CALL)));
+        .forEach(gap ->
+            add(
+                gap.site(),
+                new Objection(
+                    gap.reason(),
+                    Optional.of(gap.remedy()),
+                    gap.doubt() == Grounds.Doubt.LOSS
+                        || gap.kind() == Grounds.GapKind.UNREACHED_CALL)));
     grounds.weaknesses().stream()
-        .filter(
-            weakness ->
-                weakness.harm() == Grounds.Harm.DUPLICATE
-                    || weakness.harm() == Grounds.Harm.REPETITION)
-        .forEach(
-            weakness ->
-                add(weakness.site(), new Objection(weakness.text(), Optional.empty(), false)));
+        .filter(weakness ->
+            weakness.harm() == Grounds.Harm.DUPLICATE || weakness.harm() == Grounds.Harm.REPETITION)
+        .forEach(weakness ->
+            add(weakness.site(), new Objection(weakness.text(), Optional.empty(), false)));
   }
 
   private void add(Site call, Objection objection) {

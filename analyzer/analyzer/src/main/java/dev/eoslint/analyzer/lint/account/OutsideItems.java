@@ -23,19 +23,17 @@ record OutsideItems(List<UnattachedSetting> open) {
         .forEach(each -> possible.addAll(each.modules()));
     return new OutsideItems(
         unattached.stream()
-            .filter(
-                each ->
-                    !each.onlyInTransactions() || !Collections.disjoint(each.modules(), possible))
+            .filter(each ->
+                !each.onlyInTransactions() || !Collections.disjoint(each.modules(), possible))
             .toList());
   }
 
   /** Returns one item for each place. */
   Stream<CheckedItem> all() {
     return open.stream()
-        .map(
-            each ->
-                new Items(MainCheck.of(each.setting()))
-                    .notChecked(each.site(), each.reason(), each.step()));
+        .map(each ->
+            new Items(MainCheck.of(each.setting()))
+                .notChecked(each.site(), each.reason(), each.step()));
   }
 
   /** Returns whether one of the places may replace the setting of a check in a module. */

@@ -43,21 +43,18 @@ record PartialTransactions(KafkaApplication application, MainFindings findings) 
     Set<Site> committed = committed();
 
     return application.evidentTransactions().stream()
-        .filter(
-            each ->
-                each.leftOpen()
-                    && (begins.contains(each.site())
-                        || each.reach() == EvidentTransaction.Reach.RUN)
-                    && !committed.contains(each.site()))
-        .map(
-            each ->
-                each.forwards()
-                    ? Items.EFFECTS.notApplicable(
-                        each.site(),
-                        "This method only passes the begin on. Its callers hold the transactions.")
-                    : Items.EFFECTS.notChecked(
-                        each.site(),
-                        "This method leaves its transaction open, and it is not known what runs until the commit.",
-                        Items.review("all work up to the commit is safe to repeat")));
+        .filter(each ->
+            each.leftOpen()
+                && (begins.contains(each.site()) || each.reach() == EvidentTransaction.Reach.RUN)
+                && !committed.contains(each.site()))
+        .map(each ->
+            each.forwards()
+                ? Items.EFFECTS.notApplicable(
+                    each.site(),
+                    "This method only passes the begin on. Its callers hold the transactions.")
+                : Items.EFFECTS.notChecked(
+                    each.site(),
+                    "This method leaves its transaction open, and it is not known what runs until the commit.",
+                    Items.review("all work up to the commit is safe to repeat")));
   }
 }

@@ -90,10 +90,8 @@ public record SharedCause(List<UnreadInput> uses) {
     String name = Words.afterLastDot(first.name());
     boolean ofListener =
         uses.stream()
-            .anyMatch(
-                use ->
-                    use.kind() == UnreadInput.Kind.CONSUMER_SETUP
-                        && use.place().equals(item.site()));
+            .anyMatch(use ->
+                use.kind() == UnreadInput.Kind.CONSUMER_SETUP && use.place().equals(item.site()));
     return item.reworded(
         ofListener
             ? "The listener gets its consumer from '%s', whose settings are unknown."

@@ -35,14 +35,12 @@ record SharedTopics(KafkaApplication application, ReadApplication read) {
     return writes.isEmpty()
         || !application.externalTopics().isEmpty()
         || writes.stream()
-            .filter(
-                write ->
-                    topics.isEmpty()
-                        || topics.stream()
-                            .anyMatch(
-                                topic ->
-                                    topic.sameMeaning(write.topic())
-                                        || TopicNames.mayBeSame(topic, write.topic())))
+            .filter(write ->
+                topics.isEmpty()
+                    || topics.stream()
+                        .anyMatch(topic ->
+                            topic.sameMeaning(write.topic())
+                                || TopicNames.mayBeSame(topic, write.topic())))
             .anyMatch(write -> mayMeet(write, topics, moduleOf(reader)));
   }
 
@@ -62,11 +60,10 @@ record SharedTopics(KafkaApplication application, ReadApplication read) {
   private static Optional<List<String>> namesOf(List<Value> topics) {
     List<Optional<String>> names =
         topics.stream()
-            .flatMap(
-                topic ->
-                    topic instanceof Value.OneOf choice
-                        ? choice.alternatives().stream()
-                        : Stream.of(topic))
+            .flatMap(topic ->
+                topic instanceof Value.OneOf choice
+                    ? choice.alternatives().stream()
+                    : Stream.of(topic))
             .map(topic -> topic.textByDefault().filter(name -> !name.isBlank()))
             .toList();
     return names.isEmpty() || names.contains(Optional.<String>empty())
@@ -85,18 +82,16 @@ record SharedTopics(KafkaApplication application, ReadApplication read) {
             .filter(file -> !file.test() && !file.name().equals("pom.xml"))
             .toList();
     return sources.containingAny(all, names).stream()
-        .anyMatch(
-            file -> {
-              ApplicationModule owner = modules().owning(file.path());
-              return owner.equals(module)
-                  || modules().partsOf(module).contains(owner)
-                  || (!Site.startOf(file.path()).isInCode()
-                      && module.names().stream()
-                          .anyMatch(
-                              name ->
-                                  file.path().contains(name)
-                                      || sources.text(file).content().contains(name)));
-            });
+        .anyMatch(file -> {
+          ApplicationModule owner = modules().owning(file.path());
+          return owner.equals(module)
+              || modules().partsOf(module).contains(owner)
+              || (!Site.startOf(file.path()).isInCode()
+                  && module.names().stream()
+                      .anyMatch(name ->
+                          file.path().contains(name)
+                              || sources.text(file).content().contains(name)));
+        });
   }
 
   private ApplicationModule moduleOf(Site site) {

@@ -39,11 +39,10 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
 
   private static Optional<Site> guaranteeOf(StreamsApplication streams) {
     return SettingResolver.possible(streams, GUARANTEE)
-        .filter(
-            setting ->
-                SettingResolver.textOf(setting)
-                    .filter(text -> text.startsWith("exactly_once"))
-                    .isPresent())
+        .filter(setting ->
+            SettingResolver.textOf(setting)
+                .filter(text -> text.startsWith("exactly_once"))
+                .isPresent())
         .map(Setting::site)
         .findFirst();
   }
@@ -54,31 +53,27 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
         .candidates(streams, GUARANTEE).stream()
             .filter(each -> !each.has(Doubt.DEPLOYED_PROFILE))
             .filter(each -> !Environments.isLocal(streams, each.config(), GUARANTEE))
-            .allMatch(
-                each ->
-                    !each.has(Doubt.OVERRIDABLE, Doubt.EXAMPLE)
-                        && each.value()
-                            .filter(text -> text.startsWith("exactly_once"))
-                            .isPresent());
+            .allMatch(each ->
+                !each.has(Doubt.OVERRIDABLE, Doubt.EXAMPLE)
+                    && each.value().filter(text -> text.startsWith("exactly_once")).isPresent());
   }
 
   private Stream<CheckedItem> of(StreamsApplication streams, Site guarantee) {
     return Stream.concat(
         Stream.of(MainSetting.values())
-            .map(
-                setting ->
-                    setting == MainSetting.ISOLATION_LEVEL && !readsCommitted(streams)
-                        ? new Items(MainCheck.ISOLATION_LEVEL)
-                            .notChecked(
-                                guarantee,
-                                "Kafka Streams sets isolation.level only under exactly-once, which processing.guarantee may not be.",
-                                "Set processing.guarantee to the constant exactly_once_v2 on every path and in every profile, after all other settings.")
-                        : new Items(MainCheck.of(setting))
-                            .passed(
-                                guarantee,
-                                PassGrounds.OfSetting.SET_BY_STREAMS,
-                                "Under exactly-once, Kafka Streams sets %s itself."
-                                    .formatted(setting.key()))),
+            .map(setting ->
+                setting == MainSetting.ISOLATION_LEVEL && !readsCommitted(streams)
+                    ? new Items(MainCheck.ISOLATION_LEVEL)
+                        .notChecked(
+                            guarantee,
+                            "Kafka Streams sets isolation.level only under exactly-once, which processing.guarantee may not be.",
+                            "Set processing.guarantee to the constant exactly_once_v2 on every path and in every profile, after all other settings.")
+                    : new Items(MainCheck.of(setting))
+                        .passed(
+                            guarantee,
+                            PassGrounds.OfSetting.SET_BY_STREAMS,
+                            "Under exactly-once, Kafka Streams sets %s itself."
+                                .formatted(setting.key()))),
         effects.of(guarantee, effectsOf(streams, application).toList()));
   }
 
@@ -103,13 +98,11 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
   static Stream<Site> topologiesUnder(Site guarantee, KafkaApplication application) {
     return application.streams().applications().stream()
         .filter(streams -> guaranteeOf(streams).equals(Optional.of(guarantee)))
-        .flatMap(
-            streams ->
-                application.flows().stream()
-                    .filter(
-                        flow ->
-                            flow.origin().kind() == Flow.Kind.TOPOLOGY
-                                && flow.module().equals(streams.module())))
+        .flatMap(streams ->
+            application.flows().stream()
+                .filter(flow ->
+                    flow.origin().kind() == Flow.Kind.TOPOLOGY
+                        && flow.module().equals(streams.module())))
         .map(Flow::entry);
   }
 }

@@ -38,12 +38,11 @@ final class TransactionEffects {
     // again.
     application.flows().stream()
         .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER && flow.commitsInTransaction())
-        .forEach(
-            flow ->
-                flow.effects().stream()
-                    .map(Flow.SideEffect::effect)
-                    .filter(effect -> !placed.contains(effect.site()))
-                    .forEach(effect -> at.apply(flow.entry()).add(effect)));
+        .forEach(flow ->
+            flow.effects().stream()
+                .map(Flow.SideEffect::effect)
+                .filter(effect -> !placed.contains(effect.site()))
+                .forEach(effect -> at.apply(flow.entry()).add(effect)));
     byBegin.values().forEach(effects -> effects.removeIf(TransactionEffects::isProvenRead));
     return byBegin;
   }

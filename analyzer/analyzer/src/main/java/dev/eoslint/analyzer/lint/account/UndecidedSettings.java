@@ -55,10 +55,9 @@ public record UndecidedSettings(
 
   private Stream<Undecided> ofConsumers() {
     return CheckedConsumers.transactionalPipelines(application)
-        .flatMap(
-            pipeline ->
-                Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
-                    .flatMap(setting -> of(setting, pipeline).stream()));
+        .flatMap(pipeline ->
+            Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
+                .flatMap(setting -> of(setting, pipeline).stream()));
   }
 
   /** Returns the gap of one of the two settings of a consumer, if its value is lost. */
@@ -77,17 +76,15 @@ public record UndecidedSettings(
             .map(Grounds.Gap::site)
             .toList();
     return consumer.configs().stream()
-        .flatMap(
-            config ->
-                LostSetting.in(config, setting.key(), firstAlike(consumer, setting.key())).stream())
+        .flatMap(config ->
+            LostSetting.in(config, setting.key(), firstAlike(consumer, setting.key())).stream())
         .findFirst()
-        .flatMap(
-            lost ->
-                gap(
-                    safe.subject() + " of a transactional pipeline",
-                    lost,
-                    pipeline.entry(),
-                    safe.stepFor(consumer, application)))
+        .flatMap(lost ->
+            gap(
+                safe.subject() + " of a transactional pipeline",
+                lost,
+                pipeline.entry(),
+                safe.stepFor(consumer, application)))
         .map(gap -> new Undecided(setting, gap, ofVerdicts, Optional.empty()));
   }
 
@@ -102,9 +99,8 @@ public record UndecidedSettings(
     }
     return CheckedConsumers.transactionalPipelines(application)
         .map(Pipeline::consumer)
-        .filter(
-            other ->
-                other.module().equals(consumer.module()) && filesLacking(key, other).equals(files))
+        .filter(other ->
+            other.module().equals(consumer.module()) && filesLacking(key, other).equals(files))
         .map(Consumer::creation)
         .filter(reported)
         .min(Comparator.naturalOrder())
@@ -128,20 +124,17 @@ public record UndecidedSettings(
   private Stream<Undecided> ofIds() {
     return UnknownIds.in(application)
         .filter(identity -> reported.test(identity.site()) && identity.site().library().isEmpty())
-        .flatMap(
-            identity -> {
-              CoverageGap plain = UnknownIds.gap(identity);
-              return gap(
-                  identity.prefix() ? "The transaction id prefix" : "The " + ID,
-                  LostSetting.ofId(identity),
-                  identity.site(),
-                  plain.remedy())
-                  .map(
-                      gap ->
-                          new Undecided(
-                              MainSetting.TRANSACTIONAL_ID, gap, List.of(), Optional.of(plain)))
-                  .stream();
-            });
+        .flatMap(identity -> {
+          CoverageGap plain = UnknownIds.gap(identity);
+          return gap(
+              identity.prefix() ? "The transaction id prefix" : "The " + ID,
+              LostSetting.ofId(identity),
+              identity.site(),
+              plain.remedy())
+              .map(gap ->
+                  new Undecided(MainSetting.TRANSACTIONAL_ID, gap, List.of(), Optional.of(plain)))
+              .stream();
+        });
   }
 
   /** A producer that begins transactions has an id, even if none is seen. */
@@ -149,19 +142,17 @@ public record UndecidedSettings(
     return application.protocol().calls(ProducerCall.Kind.BEGIN).stream()
         .flatMap(begin -> begin.producer().stream())
         .filter(producer -> producer.identities().isEmpty())
-        .flatMap(
-            producer ->
-                producer.configs().stream()
-                    .flatMap(config -> LostSetting.in(config, ID, producer.creation()).stream())
-                    .limit(1)
-                    .flatMap(
-                        lost ->
-                            gap(
-                                "The " + ID,
-                                lost,
-                                producer.creation(),
-                                "Set it after all other settings of the producer, with a part that is unique to each instance.")
-                                .stream()))
+        .flatMap(producer ->
+            producer.configs().stream()
+                .flatMap(config -> LostSetting.in(config, ID, producer.creation()).stream())
+                .limit(1)
+                .flatMap(lost ->
+                    gap(
+                        "The " + ID,
+                        lost,
+                        producer.creation(),
+                        "Set it after all other settings of the producer, with a part that is unique to each instance.")
+                        .stream()))
         .map(gap -> new Undecided(MainSetting.TRANSACTIONAL_ID, gap, List.of(), Optional.empty()));
   }
 
@@ -170,16 +161,15 @@ public record UndecidedSettings(
     return Stream.of(lost.site(), user)
         .filter(site -> reported.test(site) && site.library().isEmpty())
         .findFirst()
-        .map(
-            site ->
-                new CoverageGap(
-                    site,
-                    CoverageGap.Kind.UNKNOWN_SETTING,
-                    "%s was not checked: %s.".formatted(subject, lost.explanation(sources)),
-                    remedy,
-                    List.of(),
-                    false,
-                    ClassPathAdvice.NONE,
-                    true));
+        .map(site ->
+            new CoverageGap(
+                site,
+                CoverageGap.Kind.UNKNOWN_SETTING,
+                "%s was not checked: %s.".formatted(subject, lost.explanation(sources)),
+                remedy,
+                List.of(),
+                false,
+                ClassPathAdvice.NONE,
+                true));
   }
 }

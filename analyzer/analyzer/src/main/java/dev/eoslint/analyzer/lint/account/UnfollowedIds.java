@@ -63,31 +63,27 @@ record UnfollowedIds(
             .toList();
     return read.application().constantIds().stream()
         .map(ConstantId::site)
-        .filter(
-            site ->
-                withId.contains(moduleOf(site))
-                    && taken.stream().noneMatch(each -> site.contains(each) || each.contains(site)))
-        .map(
-            site ->
-                Items.IDS.notChecked(
-                    site,
-                    "This transactional id is constant, and no transaction is seen to use it.",
-                    "Add a part that is unique to each instance. If nothing uses it, remove it together with any code that reads it, such as a @Value."));
+        .filter(site ->
+            withId.contains(moduleOf(site))
+                && taken.stream().noneMatch(each -> site.contains(each) || each.contains(site)))
+        .map(site ->
+            Items.IDS.notChecked(
+                site,
+                "This transactional id is constant, and no transaction is seen to use it.",
+                "Add a part that is unique to each instance. If nothing uses it, remove it together with any code that reads it, such as a @Value."));
   }
 
   private Stream<CheckedItem> ofPrefixesForListeners(List<Site> unreachedSends) {
     return read.application().producers().stream()
-        .filter(
-            producer ->
-                unreachedSends.stream().map(this::moduleOf).anyMatch(producer.module()::equals))
+        .filter(producer ->
+            unreachedSends.stream().map(this::moduleOf).anyMatch(producer.module()::equals))
         .flatMap(producer -> producer.identities().stream())
         .filter(id -> new UniqueParts(id).includePartition())
-        .map(
-            id ->
-                Items.IDS.notChecked(
-                    id.site(),
-                    "This prefix is unique only within listeners, and a send that may be outside them was not followed.",
-                    REVIEW));
+        .map(id ->
+            Items.IDS.notChecked(
+                id.site(),
+                "This prefix is unique only within listeners, and a send that may be outside them was not followed.",
+                REVIEW));
   }
 
   /** One item stands for a module, as its files usually speak of the same producer. */
@@ -102,37 +98,32 @@ record UnfollowedIds(
         .sorted(Comparator.comparing((SourceFile file) -> CODE.contains(file.kind())))
         .flatMap(
             file -> firstMention(sources.text(file).withoutComments(), hasLeftovers(file)).stream())
-        .forEach(
-            site ->
-                first.putIfAbsent(
-                    moduleOf(site),
-                    Items.IDS.notChecked(
-                        site,
-                        "This asks for Kafka transactions, but no producer is seen to get a transactional id.",
-                        REVIEW)));
+        .forEach(site ->
+            first.putIfAbsent(
+                moduleOf(site),
+                Items.IDS.notChecked(
+                    site,
+                    "This asks for Kafka transactions, but no producer is seen to get a transactional id.",
+                    REVIEW)));
     Stream.concat(
             read.application().transactions().stream()
-                .filter(
-                    each ->
-                        each.kind() != TransactionScope.Kind.SOURCE_CONNECTOR
-                            && each.kind() != TransactionScope.Kind.CHECKPOINTED_SINK)
-                .filter(
-                    each ->
-                        each.producer().stream()
-                            .allMatch(producer -> producer.identities().isEmpty()))
+                .filter(each ->
+                    each.kind() != TransactionScope.Kind.SOURCE_CONNECTOR
+                        && each.kind() != TransactionScope.Kind.CHECKPOINTED_SINK)
+                .filter(each ->
+                    each.producer().stream().allMatch(producer -> producer.identities().isEmpty()))
                 .map(TransactionScope::begin),
             read.application().evidentTransactions().stream()
                 .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
                 .map(EvidentTransaction::site))
         .filter(begin -> !withId.contains(moduleOf(begin)))
-        .forEach(
-            begin ->
-                first.putIfAbsent(
-                    moduleOf(begin),
-                    Items.IDS.notChecked(
-                        begin,
-                        "The transactional id of this transaction's producer was not found.",
-                        REVIEW)));
+        .forEach(begin ->
+            first.putIfAbsent(
+                moduleOf(begin),
+                Items.IDS.notChecked(
+                    begin,
+                    "The transactional id of this transaction's producer was not found.",
+                    REVIEW)));
     return first.values().stream().map(this::withCause);
   }
 
@@ -164,11 +155,10 @@ record UnfollowedIds(
 
   private static Optional<Site> firstMention(SourceText text, boolean withoutStreams) {
     return IntStream.rangeClosed(1, text.lineCount())
-        .filter(
-            line ->
-                ASKS_FOR_TRANSACTIONS.matcher(text.line(line)).find()
-                    && !text.line(line).startsWith("import ")
-                    && !(withoutStreams && OF_STREAMS.matcher(text.line(line)).find()))
+        .filter(line ->
+            ASKS_FOR_TRANSACTIONS.matcher(text.line(line)).find()
+                && !text.line(line).startsWith("import ")
+                && !(withoutStreams && OF_STREAMS.matcher(text.line(line)).find()))
         .mapToObj(line -> new Site(text.path(), line, 1, line, 1))
         .findFirst();
   }

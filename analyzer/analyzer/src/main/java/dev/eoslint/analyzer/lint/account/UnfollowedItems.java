@@ -109,12 +109,11 @@ final class UnfollowedItems {
         .flatMap(flow -> flow.grounds().gaps().stream())
         .filter(gap -> gap.kind() == Grounds.GapKind.UNKNOWN_CONSUMER)
         .filter(gap -> managed.contains(moduleOf(gap.site())))
-        .map(
-            gap ->
-                Items.EFFECTS.notChecked(
-                    gap.site(),
-                    "The consumer that calls this code was not found. It may open a transaction, and the calls here were not checked for that.",
-                    Items.review("its writes and requests are safe to repeat")));
+        .map(gap ->
+            Items.EFFECTS.notChecked(
+                gap.site(),
+                "The consumer that calls this code was not found. It may open a transaction, and the calls here were not checked for that.",
+                Items.review("its writes and requests are safe to repeat")));
   }
 
   /** A module without transactions can still read what another writes in them. */
@@ -163,10 +162,9 @@ final class UnfollowedItems {
 
   private Stream<Endpoint> listenersIn(Site code) {
     return read.endpoints().stream()
-        .filter(
-            each ->
-                (each.role() == Endpoint.Role.LISTENER || each.role() == Endpoint.Role.CONTAINER)
-                    && code.contains(each.site()));
+        .filter(each ->
+            (each.role() == Endpoint.Role.LISTENER || each.role() == Endpoint.Role.CONTAINER)
+                && code.contains(each.site()));
   }
 
   private ApplicationModule moduleOf(Site site) {

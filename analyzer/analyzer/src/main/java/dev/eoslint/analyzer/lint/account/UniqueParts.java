@@ -20,28 +20,25 @@ record UniqueParts(TransactionalIdentity id) {
   /** Returns the item of the id. */
   CheckedItem item() {
     return provenIn(id.value())
-        .map(
-            part ->
-                Items.IDS.passed(
-                    id.site(),
-                    PassGrounds.OfId.UNIQUE_PART,
-                    "The id differs between instances, since it includes %s.".formatted(part)))
+        .map(part ->
+            Items.IDS.passed(
+                id.site(),
+                PassGrounds.OfId.UNIQUE_PART,
+                "The id differs between instances, since it includes %s.".formatted(part)))
         .or(() -> partsOf(id.value()).flatMap(part -> doubtOn(part).stream()).findFirst())
-        .orElseGet(
-            () ->
-                Items.IDS.notChecked(
-                    id.site(),
-                    "The id is one of several values, and not all are seen to differ between instances.",
-                    UnknownIds.ADD_UNIQUE_PART));
+        .orElseGet(() ->
+            Items.IDS.notChecked(
+                id.site(),
+                "The id is one of several values, and not all are seen to differ between instances.",
+                UnknownIds.ADD_UNIQUE_PART));
   }
 
   /** Returns whether Spring Kafka makes it unique, which it does only within listeners. */
   boolean includePartition() {
     return partsOf(id.value())
-        .anyMatch(
-            part ->
-                part instanceof Value.PerInstance unique
-                    && unique.evidence().equals(Provenance.PER_PARTITION));
+        .anyMatch(part ->
+            part instanceof Value.PerInstance unique
+                && unique.evidence().equals(Provenance.PER_PARTITION));
   }
 
   /** Returns the name of a part that makes {@code value} unique. */
@@ -74,12 +71,11 @@ record UniqueParts(TransactionalIdentity id) {
   private static Stream<Value> inProduction(Value.OneOf choice) {
     boolean ofHost = choice.alternatives().stream().anyMatch(Value.PerInstance.class::isInstance);
     return choice.alternatives().stream()
-        .filter(
-            each ->
-                each.innermostOrigin()
-                    .filter(site -> site.isInCode() ? ofHost : isForDevelopment(site))
-                    .filter(any -> each.text().isPresent())
-                    .isEmpty());
+        .filter(each ->
+            each.innermostOrigin()
+                .filter(site -> site.isInCode() ? ofHost : isForDevelopment(site))
+                .filter(any -> each.text().isPresent())
+                .isEmpty());
   }
 
   private static boolean isForDevelopment(Site site) {
@@ -90,11 +86,10 @@ record UniqueParts(TransactionalIdentity id) {
     if (part instanceof Value.PerInstance guess) {
       return guess
           .guessedFrom()
-          .map(
-              name ->
-                  ofVariable(
-                      "Only its name suggests that %s differs between instances.".formatted(name),
-                      name));
+          .map(name ->
+              ofVariable(
+                  "Only its name suggests that %s differs between instances.".formatted(name),
+                  name));
     } else if (part instanceof Value.External variable
         && Provenance.differs(variable)
         && !id.keepsDefaultOf(variable.name())) {

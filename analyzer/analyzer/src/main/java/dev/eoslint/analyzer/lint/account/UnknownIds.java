@@ -24,9 +24,8 @@ public final class UnknownIds {
 
   static Stream<TransactionalIdentity> in(KafkaApplication application) {
     return application.producers().stream()
-        .flatMap(
-            producer ->
-                producer.identities().stream().filter(id -> includes(id, producer, application)));
+        .flatMap(producer ->
+            producer.identities().stream().filter(id -> includes(id, producer, application)));
   }
 
   /**
@@ -56,14 +55,12 @@ public final class UnknownIds {
             .toList();
     return identity.value() instanceof Value.OneOf choice
         && choice.alternatives().stream()
-            .allMatch(
-                each ->
-                    others.stream()
-                        .anyMatch(
-                            other ->
-                                other.value().sameMeaning(each)
-                                    || (each instanceof Value.External
-                                        && Environments.holdsInProduction(producer, other))));
+            .allMatch(each ->
+                others.stream()
+                    .anyMatch(other ->
+                        other.value().sameMeaning(each)
+                            || (each instanceof Value.External
+                                && Environments.holdsInProduction(producer, other))));
   }
 
   static CoverageGap gap(TransactionalIdentity identity) {

@@ -32,20 +32,18 @@ record UnreadInputs(ReadApplication read) {
   private Stream<UnreadInput> calledClasses() {
     return read.application().transactionWork().unreadCalls().stream()
         .filter(call -> !call.inProcess())
-        .flatMap(
-            call ->
-                call.libraryClass().stream()
-                    .map(name -> new UnreadInput(call.site(), Kind.CALLED_CLASS, name)));
+        .flatMap(call ->
+            call.libraryClass().stream()
+                .map(name -> new UnreadInput(call.site(), Kind.CALLED_CLASS, name)));
   }
 
   private Stream<UnreadInput> methods() {
     return TransactionEffects.byBegin(read.application()).values().stream()
         .flatMap(List::stream)
         .filter(effect -> effect.repetition() == Effect.Repetition.UNDECIDED)
-        .flatMap(
-            effect ->
-                SettingsEntry.methodOf(effect).stream()
-                    .map(name -> new UnreadInput(CallItems.inOwnCode(effect), Kind.METHOD, name)));
+        .flatMap(effect ->
+            SettingsEntry.methodOf(effect).stream()
+                .map(name -> new UnreadInput(CallItems.inOwnCode(effect), Kind.METHOD, name)));
   }
 
   private Stream<UnreadInput> files() {
@@ -60,19 +58,15 @@ record UnreadInputs(ReadApplication read) {
             UnknownIds.in(read.application()).map(LostSetting::ofId),
             read.application().consumers().stream().flatMap(UnreadInputs::lostSettings))
         .filter(lost -> !lost.variables().isEmpty())
-        .map(
-            lost ->
-                new UnreadInput(
-                    lost.site(), Kind.VARIABLE, String.join(" and ", lost.variables())));
+        .map(lost ->
+            new UnreadInput(lost.site(), Kind.VARIABLE, String.join(" and ", lost.variables())));
   }
 
   private static Stream<LostSetting> lostSettings(Consumer consumer) {
     return consumer.configs().stream()
-        .flatMap(
-            config ->
-                Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
-                    .flatMap(
-                        setting ->
-                            LostSetting.in(config, setting.key(), consumer.creation()).stream()));
+        .flatMap(config ->
+            Stream.of(MainSetting.AUTO_COMMIT, MainSetting.ISOLATION_LEVEL)
+                .flatMap(setting ->
+                    LostSetting.in(config, setting.key(), consumer.creation()).stream()));
   }
 }

@@ -37,37 +37,34 @@ record EarlierMap(MapReader reader) {
 
   List<Service> services(List<JsonNode> pipelines) {
     Map<String, List<JsonNode>> byModule = new TreeMap<>();
-    pipelines.forEach(
-        each ->
-            byModule.computeIfAbsent(each.text("module"), first -> new ArrayList<>()).add(each));
+    pipelines.forEach(each ->
+        byModule.computeIfAbsent(each.text("module"), first -> new ArrayList<>()).add(each));
     return byModule.entrySet().stream()
-        .map(
-            module ->
-                new Service(
-                    module.getKey(),
-                    List.of(),
-                    false,
-                    module.getValue().stream().flatMap(this::writes).toList(),
-                    module.getValue().stream().flatMap(this::reads).toList(),
-                    module.getValue().stream().flatMap(this::ids).distinct().toList()))
+        .map(module ->
+            new Service(
+                module.getKey(),
+                List.of(),
+                false,
+                module.getValue().stream().flatMap(this::writes).toList(),
+                module.getValue().stream().flatMap(this::reads).toList(),
+                module.getValue().stream().flatMap(this::ids).distinct().toList()))
         .toList();
   }
 
   private Stream<Service.Write> writes(JsonNode pipeline) {
     return pipeline.list("outputs").stream()
-        .map(
-            output ->
-                new Service.Write(
-                    output.text("topic"),
-                    naming(output),
-                    output.text("mechanism").equals("transaction")
-                        || statements(output)
-                            .anyMatch(each -> IN_TRANSACTION.contains(each.text("text"))),
-                    Servers.UNKNOWN,
-                    reader.noted(
-                        output.list("locations").stream()
-                            .findFirst()
-                            .orElseGet(() -> pipeline.get("location")))));
+        .map(output ->
+            new Service.Write(
+                output.text("topic"),
+                naming(output),
+                output.text("mechanism").equals("transaction")
+                    || statements(output)
+                        .anyMatch(each -> IN_TRANSACTION.contains(each.text("text"))),
+                Servers.UNKNOWN,
+                reader.noted(
+                    output.list("locations").stream()
+                        .findFirst()
+                        .orElseGet(() -> pipeline.get("location")))));
   }
 
   private Stream<Service.Read> reads(JsonNode pipeline) {
@@ -76,18 +73,17 @@ record EarlierMap(MapReader reader) {
             .filter(each -> each.text("text").startsWith(READS_UNCOMMITTED))
             .findFirst();
     return pipeline.list("inputs").stream()
-        .map(
-            input ->
-                new Service.Read(
-                    input.text("topic"),
-                    naming(input),
-                    "",
-                    uncommitted.isPresent()
-                        ? Service.Isolation.READ_UNCOMMITTED
-                        : Service.Isolation.UNKNOWN,
-                    Servers.UNKNOWN,
-                    List.of(pipeline.text("id")),
-                    reader.noted(uncommitted.orElse(pipeline).get("location"))));
+        .map(input ->
+            new Service.Read(
+                input.text("topic"),
+                naming(input),
+                "",
+                uncommitted.isPresent()
+                    ? Service.Isolation.READ_UNCOMMITTED
+                    : Service.Isolation.UNKNOWN,
+                Servers.UNKNOWN,
+                List.of(pipeline.text("id")),
+                reader.noted(uncommitted.orElse(pipeline).get("location"))));
   }
 
   /** Other frameworks make their ids in ways that these maps do not show. */

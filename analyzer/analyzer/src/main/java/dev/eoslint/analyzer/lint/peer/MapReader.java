@@ -107,15 +107,14 @@ final class MapReader {
 
   private Optional<Service.Id> id(JsonNode id) {
     return id.constant("kind", Service.Id.Kind.class)
-        .map(
-            kind ->
-                new Service.Id(
-                    id.text("id"),
-                    naming(id),
-                    kind,
-                    id.flag("production"),
-                    servers(id),
-                    noted(id.get("location"))));
+        .map(kind ->
+            new Service.Id(
+                id.text("id"),
+                naming(id),
+                kind,
+                id.flag("production"),
+                servers(id),
+                noted(id.get("location"))));
   }
 
   private static Service.Naming naming(JsonNode named) {
@@ -156,21 +155,19 @@ final class MapReader {
         site(pipeline.get("location")),
         pipeline.list("inputs").stream().map(MapReader::topic).toList(),
         pipeline.list("outputs").stream()
-            .map(
-                it ->
-                    new OutputVerdict(
-                        it.text("id"), topic(it), sites(it), it.text("mechanism"), verdict(it)))
+            .map(it ->
+                new OutputVerdict(
+                    it.text("id"), topic(it), sites(it), it.text("mechanism"), verdict(it)))
             .toList(),
         pipeline.list("effects").stream()
-            .map(
-                it ->
-                    new EffectVerdict(
-                        it.text("id"),
-                        it.text("call"),
-                        kind(it),
-                        sites(it),
-                        it.text("mechanism"),
-                        verdict(it)))
+            .map(it ->
+                new EffectVerdict(
+                    it.text("id"),
+                    it.text("call"),
+                    kind(it),
+                    sites(it),
+                    it.text("mechanism"),
+                    verdict(it)))
             .toList(),
         verdict(pipeline),
         List.of(),

@@ -125,11 +125,10 @@ public record OwnMap(
   private static Set<String> applicationNames(List<Service> services, Stream<String> projects) {
     Set<String> built = projects.map(OwnMap::nameIn).collect(Collectors.toSet());
     return services.stream()
-        .flatMap(
-            service ->
-                service.names().stream()
-                    .skip(service.module().isEmpty() ? 0 : 1)
-                    .filter(name -> !name.equals(Folders.name(service.module()))))
+        .flatMap(service ->
+            service.names().stream()
+                .skip(service.module().isEmpty() ? 0 : 1)
+                .filter(name -> !name.equals(Folders.name(service.module()))))
         .filter(name -> isTelling(name) && !built.contains(name))
         .collect(Collectors.toSet());
   }
@@ -141,11 +140,10 @@ public record OwnMap(
     // A run on some paths does not analyze all modules.
     List<String> theirs =
         map.services().stream()
-            .filter(
-                service ->
-                    service.module().isEmpty()
-                        || modules.contains(service.module())
-                        || !exists(service.module()))
+            .filter(service ->
+                service.module().isEmpty()
+                    || modules.contains(service.module())
+                    || !exists(service.module()))
             .flatMap(OwnMap::uses)
             .distinct()
             .toList();
@@ -156,10 +154,9 @@ public record OwnMap(
     return Stream.concat(
         service.writes().stream().map(write -> "writes " + write.topic()),
         service.reads().stream()
-            .flatMap(
-                read ->
-                    read.group().isEmpty()
-                        ? Stream.of("reads " + read.topic())
-                        : Stream.of("reads " + read.topic(), "group " + read.group())));
+            .flatMap(read ->
+                read.group().isEmpty()
+                    ? Stream.of("reads " + read.topic())
+                    : Stream.of("reads " + read.topic(), "group " + read.group())));
   }
 }

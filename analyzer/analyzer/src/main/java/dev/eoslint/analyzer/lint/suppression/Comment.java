@@ -37,10 +37,9 @@ public record Comment(SourceText text, int start, int end) {
   /** Returns the words of the comment after an annotation on its line, which are its reason. */
   static String reasonBeside(Site annotation, Collection<Comment> comments) {
     return comments.stream()
-        .filter(
-            comment ->
-                comment.line() == annotation.endLine()
-                    && comment.text().columnOf(comment.start()) >= annotation.endColumn())
+        .filter(comment ->
+            comment.line() == annotation.endLine()
+                && comment.text().columnOf(comment.start()) >= annotation.endColumn())
         .filter(comment -> SuppressionComment.of(comment, annotation).isEmpty())
         .map(comment -> comment.content().replaceAll("^/[/*]+|\\*/$", "").strip())
         .findFirst()

@@ -87,10 +87,9 @@ final class ConfigSuppressions {
   private boolean isInsideEntry(int line, int column) {
     Site place = new Site(text.path(), line, column, line, column + 1);
     return entries.stream()
-        .anyMatch(
-            entry ->
-                entry.keySite().contains(place)
-                    || (entry.valueSite().contains(place) && !allowsComment(entry, line)));
+        .anyMatch(entry ->
+            entry.keySite().contains(place)
+                || (entry.valueSite().contains(place) && !allowsComment(entry, line)));
   }
 
   /** A block can have a comment in its header, and an embedded file has comments of its own. */

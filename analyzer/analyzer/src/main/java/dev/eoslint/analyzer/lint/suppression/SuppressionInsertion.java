@@ -39,14 +39,13 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
    */
   public static Optional<SuppressionInsertion> of(String rule, int own, SourceText text) {
     return FileKind.of(text.path())
-        .flatMap(
-            kind ->
-                IntStream.iterate(own, line -> line >= 1, line -> line - 1)
-                    .limit(hasMultiLineEntries(kind) ? MAXIMUM_LINES_ABOVE : 1)
-                    .mapToObj(line -> above(line, rule, kind, text))
-                    .flatMap(Optional::stream)
-                    .filter(insertion -> insertion.suppresses(own, kind, text))
-                    .findFirst());
+        .flatMap(kind ->
+            IntStream.iterate(own, line -> line >= 1, line -> line - 1)
+                .limit(hasMultiLineEntries(kind) ? MAXIMUM_LINES_ABOVE : 1)
+                .mapToObj(line -> above(line, rule, kind, text))
+                .flatMap(Optional::stream)
+                .filter(insertion -> insertion.suppresses(own, kind, text))
+                .findFirst());
   }
 
   /** Returns a comment {@linkplain Suppression#isAtTop at the top} of a file that can have one. */
@@ -54,13 +53,11 @@ public record SuppressionInsertion(int line, String beforeReason, String afterRe
     int line = text.line(1).startsWith("<?xml") || text.line(1).startsWith("#!") ? 2 : 1;
     return FileKind.of(text.path())
         .filter(any -> line <= text.lineCount())
-        .flatMap(
-            kind ->
-                above(line, rule, kind, text)
-                    .filter(
-                        insertion ->
-                            SuppressionReader.in(kind, insertion.applyTo(text, "reason")).stream()
-                                .anyMatch(Suppression::isAtTop)));
+        .flatMap(kind ->
+            above(line, rule, kind, text)
+                .filter(insertion ->
+                    SuppressionReader.in(kind, insertion.applyTo(text, "reason")).stream()
+                        .anyMatch(Suppression::isAtTop)));
   }
 
   /** Returns {@code text} with the comment in it. */

@@ -23,14 +23,13 @@ public record AsyncResult(PendingResult outcome) implements Model {
   /** Starts {@code operation}, and calls the handler of {@code call} when it has ended. */
   public static Val start(LibraryCall call, Supplier<Val> operation) {
     PendingResult outcome = call.host().spawn(call.op(), false, operation);
-    outcome.whenDone(
-        () -> {
-          if (outcome.failure().isPresent()) {
-            call.host().handled(call.op());
-          }
-          call.host()
-              .apply(Operands.last(call.arguments()), List.of(new AsyncResult(outcome)), call.op());
-        });
+    outcome.whenDone(() -> {
+      if (outcome.failure().isPresent()) {
+        call.host().handled(call.op());
+      }
+      call.host()
+          .apply(Operands.last(call.arguments()), List.of(new AsyncResult(outcome)), call.op());
+    });
     return NULL;
   }
 

@@ -243,13 +243,12 @@ final class Chains {
           case GROUP ->
               items -> {
                 Map<Val, Sequence> groups = new LinkedHashMap<>();
-                items.forEach(
-                    item ->
-                        groups
-                            .computeIfAbsent(
-                                Operands.key(Operands.applyTo(call, 0, item)),
-                                key -> Sequence.list(List.of()))
-                            .add(item));
+                items.forEach(item ->
+                    groups
+                        .computeIfAbsent(
+                            Operands.key(Operands.applyTo(call, 0, item)),
+                            key -> Sequence.list(List.of()))
+                        .add(item));
                 return publishers(List.copyOf(groups.values()), call);
               };
           case COUNT -> items -> Signals.just(Num.size(items.size()));

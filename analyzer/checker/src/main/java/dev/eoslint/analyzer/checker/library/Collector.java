@@ -78,13 +78,12 @@ record Collector(LibraryCall call) implements Val {
       groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(item);
     }
     Table table = new Table(false);
-    groups.forEach(
-        (key, group) ->
-            table.put(
-                key,
-                call.arguments().size() > 1
-                    ? collect(Operands.last(call.arguments()), group)
-                    : Sequence.list(group)));
+    groups.forEach((key, group) ->
+        table.put(
+            key,
+            call.arguments().size() > 1
+                ? collect(Operands.last(call.arguments()), group)
+                : Sequence.list(group)));
     return table;
   }
 }

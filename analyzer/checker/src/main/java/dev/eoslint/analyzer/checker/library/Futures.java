@@ -149,12 +149,11 @@ final class Futures {
   private static Val recovered(PendingResult source, Val result, LibraryCall call) {
     if (source.failure().isPresent()) {
       PendingResult fallback = promiseOf(result);
-      fallback.whenDone(
-          () -> {
-            if (fallback.failure().isEmpty()) {
-              call.host().handled(call.op());
-            }
-          });
+      fallback.whenDone(() -> {
+        if (fallback.failure().isEmpty()) {
+          call.host().handled(call.op());
+        }
+      });
     }
     return result;
   }
@@ -164,34 +163,27 @@ final class Futures {
     boolean composes = call.method().contains("Compose");
     PendingResult next = new PendingResult();
     next.dependsOn(List.of(source));
-    source.whenDone(
-        () -> {
-          PendingResult ran =
-              call.method().endsWith("Async")
-                  ? call.host()
-                      .spawn(call.op(), Threads.isOrdered(Operands.last(call.arguments())), code)
-                  : attempt(code);
-          next.dependsOn(List.of(ran));
-          ran.whenDone(
-              () ->
-                  follow(
-                      next, composes && ran.result() instanceof PendingResult inner ? inner : ran));
-        });
+    source.whenDone(() -> {
+      PendingResult ran =
+          call.method().endsWith("Async")
+              ? call.host()
+                  .spawn(call.op(), Threads.isOrdered(Operands.last(call.arguments())), code)
+              : attempt(code);
+      next.dependsOn(List.of(ran));
+      ran.whenDone(() ->
+          follow(next, composes && ran.result() instanceof PendingResult inner ? inner : ran));
+    });
     return next;
   }
 
   static PendingResult orElse(PendingResult source, Function<Failure, Val> fallback) {
     PendingResult next = new PendingResult();
     next.dependsOn(List.of(source));
-    source.whenDone(
-        () -> {
-          PendingResult ran =
-              source
-                  .failure()
-                  .map(failure -> attempt(() -> fallback.apply(failure)))
-                  .orElse(source);
-          follow(next, ran.result() instanceof PendingResult inner ? inner : ran);
-        });
+    source.whenDone(() -> {
+      PendingResult ran =
+          source.failure().map(failure -> attempt(() -> fallback.apply(failure))).orElse(source);
+      follow(next, ran.result() instanceof PendingResult inner ? inner : ran);
+    });
     return next;
   }
 
@@ -207,11 +199,8 @@ final class Futures {
 
   private static void follow(PendingResult follower, PendingResult leader) {
     follower.dependsOn(follower.equals(leader) ? List.of() : List.of(leader));
-    leader.whenDone(
-        () ->
-            leader
-                .failure()
-                .ifPresentOrElse(follower::fail, () -> follower.complete(leader.result())));
+    leader.whenDone(() ->
+        leader.failure().ifPresentOrElse(follower::fail, () -> follower.complete(leader.result())));
   }
 
   private static PendingResult all(List<PendingResult> parts) {

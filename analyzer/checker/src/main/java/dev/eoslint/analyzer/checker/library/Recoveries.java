@@ -73,11 +73,10 @@ final class Recoveries {
       case FINALLY, AFTER_TERMINATE ->
           out -> {
             PendingResult ran =
-                Futures.attempt(
-                    () -> {
-                      source.subscribe(out);
-                      return Val.NULL;
-                    });
+                Futures.attempt(() -> {
+                  source.subscribe(out);
+                  return Val.NULL;
+                });
             Operands.apply(call, 0, Data.named("signal").with(Data.OPAQUE));
             Futures.outcome(ran);
           };
@@ -116,15 +115,14 @@ final class Recoveries {
       Publisher source, Val filter, LibraryCall call, Function<Failure, Publisher> fallback) {
     return out ->
         Signals.failureOf(source, out)
-            .ifPresent(
-                failure -> {
-                  if (!matches(filter, failure, call)) {
-                    throw new Thrown(failure);
-                  }
-                  List<Val> items = Signals.all(fallback.apply(failure));
-                  call.host().handled(call.op());
-                  items.forEach(out);
-                });
+            .ifPresent(failure -> {
+              if (!matches(filter, failure, call)) {
+                throw new Thrown(failure);
+              }
+              List<Val> items = Signals.all(fallback.apply(failure));
+              call.host().handled(call.op());
+              items.forEach(out);
+            });
   }
 
   /** A filter is a predicate or a class, which is known only if it comes as its name. */

@@ -43,15 +43,14 @@ final class Signals {
   /** Runs {@code step} for each item, as the round of a loop. */
   static Publisher each(Publisher source, LibraryCall call, BiConsumer<Val, Consumer<Val>> step) {
     return out ->
-        source.subscribe(
-            item ->
-                call.host()
-                    .forElement(
-                        item,
-                        () -> {
-                          step.accept(item, out);
-                          return Val.NULL;
-                        }));
+        source.subscribe(item ->
+            call.host()
+                .forElement(
+                    item,
+                    () -> {
+                      step.accept(item, out);
+                      return Val.NULL;
+                    }));
   }
 
   /** Runs a source to its end, and goes on with what {@code next} makes of all its items. */
@@ -63,12 +62,11 @@ final class Signals {
   static Optional<Failure> failureOf(Publisher source, Consumer<Val> out) {
     boolean[] downstream = {false};
     try {
-      source.subscribe(
-          item -> {
-            downstream[0] = true;
-            out.accept(item);
-            downstream[0] = false;
-          });
+      source.subscribe(item -> {
+        downstream[0] = true;
+        out.accept(item);
+        downstream[0] = false;
+      });
       return Optional.empty();
     } catch (Thrown thrown) {
       if (downstream[0]) {
@@ -81,12 +79,11 @@ final class Signals {
   /** Drops the answer of a query that finds nothing, for which a {@code Mono} is empty. */
   static Publisher found(Publisher source, LibraryCall call) {
     return out ->
-        source.subscribe(
-            item -> {
-              if (!isAbsent(item, call)) {
-                out.accept(item);
-              }
-            });
+        source.subscribe(item -> {
+          if (!isAbsent(item, call)) {
+            out.accept(item);
+          }
+        });
   }
 
   static boolean isAbsent(Val item, LibraryCall call) {

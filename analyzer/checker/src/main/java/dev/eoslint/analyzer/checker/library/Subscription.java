@@ -30,13 +30,12 @@ final class Subscription implements Model {
   private Val run(Publisher source) {
     LibraryCall call = consumers;
     try {
-      source.subscribe(
-          item -> {
-            items.add(item);
-            if (call.host().isFunction(call.argument(0))) {
-              Operands.applyTo(call, 0, item);
-            }
-          });
+      source.subscribe(item -> {
+        items.add(item);
+        if (call.host().isFunction(call.argument(0))) {
+          Operands.applyTo(call, 0, item);
+        }
+      });
     } catch (Thrown thrown) {
       if (!call.host().isFunction(call.argument(1))) {
         throw thrown;

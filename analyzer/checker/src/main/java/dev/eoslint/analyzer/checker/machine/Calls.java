@@ -261,10 +261,9 @@ final class Calls {
         machine.run.traits.add(Run.Trait.ROLLS_BACK);
         machine.thread.transactions.stream()
             .reduce((outer, inner) -> inner)
-            .ifPresent(
-                open ->
-                    open.setRollbackOnly(
-                        !LibraryName.STANDARD_TRANSACTION_TYPE.matches(call.op().type())));
+            .ifPresent(open ->
+                open.setRollbackOnly(
+                    !LibraryName.STANDARD_TRANSACTION_TYPE.matches(call.op().type())));
       }
       default -> {}
     }
@@ -372,9 +371,8 @@ final class Calls {
           call.arguments().stream().filter(each -> !machine.host.isFunction(each)).toList();
       Val self =
           call.arguments().stream()
-              .filter(
-                  each ->
-                      each instanceof Instance object && object.types.contains(callback.owner()))
+              .filter(each ->
+                  each instanceof Instance object && object.types.contains(callback.owner()))
               .findFirst()
               .orElse(Data.named(callback.owner()));
       result =

@@ -77,9 +77,8 @@ final class CommittedOffsets {
                     : call.arguments().size() > 1));
     if (named) {
       offsetsIn(first, step.site())
-          .forEach(
-              (partition, offset) ->
-                  moveCommitted(partition, offset, step.site(), RunEvent.Detail.NONE));
+          .forEach((partition, offset) ->
+              moveCommitted(partition, offset, step.site(), RunEvent.Detail.NONE));
       machine.snapshot();
     } else {
       commitPositions(step.site(), RunEvent.Detail.NONE);
@@ -118,14 +117,13 @@ final class CommittedOffsets {
     Map<Integer, Integer> found = new TreeMap<>();
     Values.entries(given)
         .orElseGet(() -> Map.of(given, given))
-        .forEach(
-            (key, value) -> {
-              if (key instanceof Partition partition && value instanceof Offset offset) {
-                found.put(partition.number(), offset.value());
-              } else {
-                machine.doubt(site, Run.Doubt.UNKNOWN_OFFSETS);
-              }
-            });
+        .forEach((key, value) -> {
+          if (key instanceof Partition partition && value instanceof Offset offset) {
+            found.put(partition.number(), offset.value());
+          } else {
+            machine.doubt(site, Run.Doubt.UNKNOWN_OFFSETS);
+          }
+        });
     return found;
   }
 

@@ -26,15 +26,14 @@ final class Composed {
           case "negate", "not" ->
               new Decorated((given, op) -> Operands.not(machine.host.apply(first, given, op)));
           case "and", "or" ->
-              new Decorated(
-                  (given, op) -> {
-                    boolean holds =
-                        machine.host.decide(
-                            machine.host.apply(first, given, op), call.op().site(), true);
-                    return holds == call.method().equals("or")
-                        ? Val.of(holds)
-                        : machine.host.apply(call.argument(0), given, op);
-                  });
+              new Decorated((given, op) -> {
+                boolean holds =
+                    machine.host.decide(
+                        machine.host.apply(first, given, op), call.op().site(), true);
+                return holds == call.method().equals("or")
+                    ? Val.of(holds)
+                    : machine.host.apply(call.argument(0), given, op);
+              });
           case "test" -> machine.host.apply(first, call.arguments(), call.op());
           default -> null;
         });

@@ -128,13 +128,12 @@ final class ContainerModel {
     records.stream()
         .filter(record -> (settled & 1 << record.index()) == 0)
         .sorted(Comparator.comparingInt(Rec::offset).reversed())
-        .forEach(
-            record ->
-                machine.positions.seek(
-                    record.partition(),
-                    record.offset(),
-                    container.site(),
-                    RunEvent.Detail.BY_CONTAINER));
+        .forEach(record ->
+            machine.positions.seek(
+                record.partition(),
+                record.offset(),
+                container.site(),
+                RunEvent.Detail.BY_CONTAINER));
   }
 
   /** Returns whether the container moves on to the next record. */
@@ -342,10 +341,9 @@ final class ContainerModel {
     return usual
         .classifier()
         .filter(classifier -> !rejected && !retries(classifier, causes))
-        .map(
-            classifier ->
-                new Container.Failure(
-                    classifier.site(), false, classifier.outcome(), usual.insideTransaction()))
+        .map(classifier ->
+            new Container.Failure(
+                classifier.site(), false, classifier.outcome(), usual.insideTransaction()))
         .orElse(usual);
   }
 
@@ -456,10 +454,8 @@ final class ContainerModel {
   }
 
   private void commitQueued(Container container) {
-    queued.forEach(
-        (site, set) ->
-            commit(
-                container.ordersAcknowledgments() ? gapless() : set, site, RunEvent.Detail.NONE));
+    queued.forEach((site, set) ->
+        commit(container.ordersAcknowledgments() ? gapless() : set, site, RunEvent.Detail.NONE));
     queued.clear();
   }
 

@@ -51,39 +51,37 @@ record Decorated(BiFunction<List<Val>, Op.Call, Val> code) implements Val {
   }
 
   private Decorated retrying(Machine machine) {
-    return new Decorated(
-        (given, op) ->
-            new Retries(machine)
-                .retrying(
-                    AroundAdvice.Attempts.USUAL,
-                    () -> code.apply(given, op),
-                    failure -> {
-                      throw new Thrown(failure);
-                    }));
+    return new Decorated((given, op) ->
+        new Retries(machine)
+            .retrying(
+                AroundAdvice.Attempts.USUAL,
+                () -> code.apply(given, op),
+                failure -> {
+                  throw new Thrown(failure);
+                }));
   }
 
   private Decorated withFallback(LibraryCall call, Machine machine) {
     Val fallback = call.argument(Math.max(0, call.arguments().size() - 1));
     Retries retries = new Retries(machine);
-    return new Decorated(
-        (given, op) ->
-            retries.retrying(
-                AroundAdvice.Attempts.ONE,
-                () -> code.apply(given, op),
-                failure -> {
-                  if (call.arguments().size() > 1 && !takes(call, failure)) {
-                    throw new Thrown(failure);
-                  }
-                  // A fallback with two parameters takes the result first.
-                  List<Val> arguments =
-                      fallback instanceof Closure closure
-                              && !closure.routine().spreads()
-                              && closure.routine().parameters().size() == 2
-                          ? List.of(Val.NULL, failure)
-                          : List.of(failure);
-                  return retries.recovering(
-                      call.op().site(), () -> machine.host.apply(fallback, arguments, call.op()));
-                }));
+    return new Decorated((given, op) ->
+        retries.retrying(
+            AroundAdvice.Attempts.ONE,
+            () -> code.apply(given, op),
+            failure -> {
+              if (call.arguments().size() > 1 && !takes(call, failure)) {
+                throw new Thrown(failure);
+              }
+              // A fallback with two parameters takes the result first.
+              List<Val> arguments =
+                  fallback instanceof Closure closure
+                          && !closure.routine().spreads()
+                          && closure.routine().parameters().size() == 2
+                      ? List.of(Val.NULL, failure)
+                      : List.of(failure);
+              return retries.recovering(
+                  call.op().site(), () -> machine.host.apply(fallback, arguments, call.op()));
+            }));
   }
 
   /** An outage may also throw a listed exception that the search does not try. */

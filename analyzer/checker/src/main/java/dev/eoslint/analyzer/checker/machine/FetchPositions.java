@@ -60,10 +60,9 @@ final class FetchPositions {
     List<Rec> records =
         input.records().stream()
             .limit(written)
-            .filter(
-                each ->
-                    each.offset() >= position[each.partition()]
-                        && !paused.contains(new Partition(each.partition())))
+            .filter(each ->
+                each.offset() >= position[each.partition()]
+                    && !paused.contains(new Partition(each.partition())))
             .sorted(Comparator.comparingInt(Rec::partition))
             .limit(machine.program.largestPoll() == 1 ? 1 : Long.MAX_VALUE)
             .toList();

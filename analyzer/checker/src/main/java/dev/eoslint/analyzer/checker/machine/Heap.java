@@ -176,12 +176,11 @@ final class Heap {
     return machine.program.code().memory().keySet().stream()
         .filter(ambient::containsKey)
         .map(ambient::get)
-        .anyMatch(
-            value ->
-                value instanceof Val.Num
-                    || (value instanceof Val.Literal && !value.equals(Val.NULL))
-                    || !Outlines.isData(value)
-                    || Data.of("", value).records() != 0);
+        .anyMatch(value ->
+            value instanceof Val.Num
+                || (value instanceof Val.Literal && !value.equals(Val.NULL))
+                || !Outlines.isData(value)
+                || Data.of("", value).records() != 0);
   }
 
   /** Returns whether code outside the program takes the elements out of {@code collection}. */

@@ -29,10 +29,9 @@ public record Insertion(Step call, Map<String, Val> texts) {
 
     return texts.values().containsAll(asked)
         || FinderName.criteriaOf(finder.name()).stream()
-            .flatMap(
-                criterion ->
-                    texts.entrySet().stream()
-                        .filter(column -> column.getKey().equalsIgnoreCase(criterion)))
+            .flatMap(criterion ->
+                texts.entrySet().stream()
+                    .filter(column -> column.getKey().equalsIgnoreCase(criterion)))
             .allMatch(column -> asked.contains(column.getValue()));
   }
 

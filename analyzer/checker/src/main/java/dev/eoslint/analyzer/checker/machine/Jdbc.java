@@ -221,12 +221,11 @@ final class Jdbc {
       machine
           .thread
           .innermost(AroundAdvice.Resource.DATABASE, "")
-          .ifPresent(
-              transaction -> {
-                open.remove(transaction);
-                transaction.cancelled |= method.equals("rollback");
-                machine.routines.proxies().end(transaction, call.op().site());
-              });
+          .ifPresent(transaction -> {
+            open.remove(transaction);
+            transaction.cancelled |= method.equals("rollback");
+            machine.routines.proxies().end(transaction, call.op().site());
+          });
     }
   }
 }

@@ -75,20 +75,17 @@ final class LoadedRows {
     loaded.put(answer.symbol(), store);
     if (Integer.bitCount(answer.records()) == 1) {
       Map<String, Val> columns = new HashMap<>(row.map(Row::columns).orElseGet(Map::of));
-      columns.replaceAll(
-          (name, value) ->
-              value instanceof Data data && !data.is(Data.ANSWER | Data.PERHAPS)
-                  ? data.with(Data.FILLED)
-                  : value);
+      columns.replaceAll((name, value) ->
+          value instanceof Data data && !data.is(Data.ANSWER | Data.PERHAPS)
+              ? data.with(Data.FILLED)
+              : value);
       // A statement may have set a column after the entity was saved.
       columns
           .entrySet()
-          .removeIf(
-              column ->
-                  StoredColumns.cell(written, column.getKey())
-                      .filter(
-                          cell -> row.filter(saved -> saved.write().equals(cell.write())).isEmpty())
-                      .isPresent());
+          .removeIf(column ->
+              StoredColumns.cell(written, column.getKey())
+                  .filter(cell -> row.filter(saved -> saved.write().equals(cell.write())).isEmpty())
+                  .isPresent());
       entities.put(keyOf(store, answer), columns);
       cells.put(keyOf(store, answer), written);
       assigned.getOrDefault(keyOf(store, answer), new HashMap<>()).remove(answer.symbol());
@@ -119,12 +116,11 @@ final class LoadedRows {
   boolean isAmong(List<List<Val>> rows) {
     return rows.stream()
         .flatMap(List::stream)
-        .anyMatch(
-            each ->
-                each instanceof Data data
-                    && data.is(Data.ANSWER)
-                    && !data.is(Data.SCALAR)
-                    && isLoaded(data));
+        .anyMatch(each ->
+            each instanceof Data data
+                && data.is(Data.ANSWER)
+                && !data.is(Data.SCALAR)
+                && isLoaded(data));
   }
 
   void noteDelivery(int records) {
@@ -273,10 +269,9 @@ final class LoadedRows {
     }
     return receiver instanceof Data entity && isFound(entity) && call.arguments().isEmpty()
         ? columnsOf(entity).entrySet().stream()
-            .filter(
-                column ->
-                    column.getKey().equals(call.method())
-                        || call.method().equalsIgnoreCase(BeanProperties.getterOf(column.getKey())))
+            .filter(column ->
+                column.getKey().equals(call.method())
+                    || call.method().equalsIgnoreCase(BeanProperties.getterOf(column.getKey())))
             .map(Map.Entry::getValue)
             .findFirst()
         : Optional.empty();

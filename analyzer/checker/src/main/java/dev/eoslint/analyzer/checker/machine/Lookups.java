@@ -63,22 +63,20 @@ final class Lookups {
       return Optional.empty();
     }
     return idsGivenTo(call)
-        .map(
-            ids ->
-                Values.list(
-                    ids.stream()
-                        .flatMap(id -> markOf(id, check, step, call, state).stream())
-                        .toList()));
+        .map(ids ->
+            Values.list(
+                ids.stream()
+                    .flatMap(id -> markOf(id, check, step, call, state).stream())
+                    .toList()));
   }
 
   /** Returns the elements of the first collection that holds a value for each of some records. */
   private static Optional<List<Val>> idsGivenTo(LibraryCall call) {
     return call.arguments().stream()
-        .flatMap(
-            given ->
-                Values.entries(given)
-                    .map(named -> named.values().stream())
-                    .orElseGet(() -> Stream.of(given)))
+        .flatMap(given ->
+            Values.entries(given)
+                .map(named -> named.values().stream())
+                .orElseGet(() -> Stream.of(given)))
         .filter(Aggregate.class::isInstance)
         .map(ids -> ((Aggregate) ids).elements())
         .filter(
@@ -373,11 +371,10 @@ final class Lookups {
   /** An entity can hold an id both as it is and inside a longer text. */
   private static boolean hasColumnLike(Data key, Row row) {
     return row.columns().values().stream()
-        .anyMatch(
-            value ->
-                value instanceof Data column
-                    && column.fields() == key.fields()
-                    && Affixes.mayAgree(Affixes.of(key), Affixes.of(column)));
+        .anyMatch(value ->
+            value instanceof Data column
+                && column.fields() == key.fields()
+                && Affixes.mayAgree(Affixes.of(key), Affixes.of(column)));
   }
 
   @Nullable Row read(Durable.Key key, Durable state) {

@@ -36,10 +36,8 @@ final class RecalledValues {
       return !asked.isEmpty()
           && asked.entrySet().containsAll(keys.entrySet())
           && asked.entrySet().stream()
-              .allMatch(
-                  key ->
-                      key.getValue()
-                          .equals(values.getOrDefault(key.getKey(), keys.get(key.getKey()))));
+              .allMatch(key ->
+                  key.getValue().equals(values.getOrDefault(key.getKey(), keys.get(key.getKey()))));
     }
   }
 
@@ -133,13 +131,12 @@ final class RecalledValues {
       Map<String, String> columns, Placeholders placeholders, LibraryCall call) {
     Map<String, Val> parameters = parametersOf(call, placeholders.count());
     Map<String, Val> values = new HashMap<>();
-    columns.forEach(
-        (column, place) -> {
-          Val value = parameters.get(place);
-          if (value instanceof Data || value instanceof Val.Literal || value instanceof Val.Num) {
-            values.put(column, value);
-          }
-        });
+    columns.forEach((column, place) -> {
+      Val value = parameters.get(place);
+      if (value instanceof Data || value instanceof Val.Literal || value instanceof Val.Num) {
+        values.put(column, value);
+      }
+    });
     return values;
   }
 

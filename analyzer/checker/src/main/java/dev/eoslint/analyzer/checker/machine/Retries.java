@@ -131,10 +131,9 @@ record Retries(Machine machine) {
             op.advice().subList(1, op.advice().size()));
     List<Routine> code =
         op.callbacks().stream()
-            .filter(
-                each ->
-                    !(call.argument(0) instanceof Closure given
-                        && given.routine().site().equals(each.site())))
+            .filter(each ->
+                !(call.argument(0) instanceof Closure given
+                    && given.routine().site().equals(each.site())))
             .toList();
     Val result =
         retrying(
@@ -218,10 +217,9 @@ record Retries(Machine machine) {
       if (other.ofOutage()
           && !failure.is(other.exception())
           && known
-              .map(
-                  found ->
-                      general.contains(found.exception())
-                          || Exceptions.lineage(other.exception()).contains(found.exception()))
+              .map(found ->
+                  general.contains(found.exception())
+                      || Exceptions.lineage(other.exception()).contains(found.exception()))
               .orElse(true)
           && mayTake(other.routine(), failure)) {
         return Optional.of(other);

@@ -118,12 +118,11 @@ final class Rounds {
 
   void noteEnd(Op.Each loop, Activation at) {
     if (!sends.isEmpty()) {
-      at.variables.forEach(
-          (name, value) -> {
-            if (value instanceof PendingResult send && sends.contains(send)) {
-              leftOver.put(name, new LeftOver(at, loop.site()));
-            }
-          });
+      at.variables.forEach((name, value) -> {
+        if (value instanceof PendingResult send && sends.contains(send)) {
+          leftOver.put(name, new LeftOver(at, loop.site()));
+        }
+      });
     }
   }
 

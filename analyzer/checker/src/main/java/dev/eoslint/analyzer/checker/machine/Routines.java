@@ -68,11 +68,8 @@ final class Routines {
     return enter(
         target,
         target.advice().stream()
-            .map(
-                each ->
-                    each instanceof AroundAdvice.Async
-                        ? new AroundAdvice.Async(invoke.site())
-                        : each)
+            .map(each ->
+                each instanceof AroundAdvice.Async ? new AroundAdvice.Async(invoke.site()) : each)
             .toList(),
         receiver,
         arguments);

@@ -19,9 +19,8 @@ final class RowCriteria {
   /** Returns whether the row passes all criteria. */
   static RowMatch of(Selection query, Map<String, Cell> columns) {
     return query.criteria().stream()
-        .flatMap(
-            criterion ->
-                Stream.ofNullable(columns.get(criterion.column())).map(cell -> of(criterion, cell)))
+        .flatMap(criterion ->
+            Stream.ofNullable(columns.get(criterion.column())).map(cell -> of(criterion, cell)))
         .min(Comparator.naturalOrder())
         .orElse(RowMatch.AS_BEFORE);
   }
@@ -49,12 +48,9 @@ final class RowCriteria {
       case IN, NOT_IN ->
           cell.constant()
               .filter(any -> !criterion.constants().isEmpty())
-              .map(
-                  value ->
-                      criterion.constants().stream()
-                              .map(StoredColumns::literal)
-                              .anyMatch(value::equals)
-                          == (criterion.operator() == Operator.IN));
+              .map(value ->
+                  criterion.constants().stream().map(StoredColumns::literal).anyMatch(value::equals)
+                      == (criterion.operator() == Operator.IN));
       case LESS, AT_MOST, GREATER, AT_LEAST, OTHER -> Optional.empty();
     };
   }

@@ -226,11 +226,10 @@ public final class Run {
   /** Returns the choices that {@code earlier} has not made for the same data. */
   public List<Choice> choicesBeyond(Run earlier) {
     return choices.values().stream()
-        .filter(
-            choice ->
-                !earlier.asks(choice.symbol())
-                    || (askedOfStaleData.contains(choice.symbol())
-                        && !earlier.askedOfStaleData.contains(choice.symbol())))
+        .filter(choice ->
+            !earlier.asks(choice.symbol())
+                || (askedOfStaleData.contains(choice.symbol())
+                    && !earlier.askedOfStaleData.contains(choice.symbol())))
         .toList();
   }
 

@@ -151,11 +151,8 @@ final class Sends {
     Optional<Transaction> joined =
         thread
             .innermost(AroundAdvice.Resource.KAFKA, "")
-            .or(
-                () ->
-                    thread
-                        .innermost(AroundAdvice.Resource.DATABASE, "")
-                        .map(this::synchronizedWith));
+            .or(() ->
+                thread.innermost(AroundAdvice.Resource.DATABASE, "").map(this::synchronizedWith));
     if (joined.isEmpty()) {
       machine.doubt(step.site(), Run.Doubt.OUT_OF_ORDER);
     }

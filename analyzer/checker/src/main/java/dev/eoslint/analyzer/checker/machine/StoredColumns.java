@@ -57,35 +57,28 @@ public final class StoredColumns {
       boolean overwrites,
       RecalledValues.Given given) {
     Map<String, Val> set = new HashMap<>();
-    fields.forEach(
-        (name, value) ->
-            set.put(
-                WriteDetails.columnName(name),
-                new Cell(
-                    Optional.of(value).filter(Val.Literal.class::isInstance),
-                    value instanceof Data either && either.is(Data.PERHAPS)
-                        ? Output.constantsIn(either)
-                        : Set.of(),
-                    value instanceof Data data
-                        && data.is(Data.LOAD | Data.RANDOM)
-                        && !data.is(Data.PERHAPS),
-                    overwrites,
-                    site,
-                    given)));
+    fields.forEach((name, value) ->
+        set.put(
+            WriteDetails.columnName(name),
+            new Cell(
+                Optional.of(value).filter(Val.Literal.class::isInstance),
+                value instanceof Data either && either.is(Data.PERHAPS)
+                    ? Output.constantsIn(either)
+                    : Set.of(),
+                value instanceof Data data
+                    && data.is(Data.LOAD | Data.RANDOM)
+                    && !data.is(Data.PERHAPS),
+                overwrites,
+                site,
+                given)));
     write
         .details()
         .columns()
-        .forEach(
-            (name, value) ->
-                set.put(
-                    name,
-                    new Cell(
-                        value.map(StoredColumns::literal),
-                        Set.of(),
-                        false,
-                        overwrites,
-                        site,
-                        given)));
+        .forEach((name, value) ->
+            set.put(
+                name,
+                new Cell(
+                    value.map(StoredColumns::literal), Set.of(), false, overwrites, site, given)));
     boolean replacesAll =
         set.containsKey(WriteDetails.ANY_COLUMN) || write.change() == Step.Change.DELETE;
     Durable.Key key = keyOf(write.store(), record);
@@ -129,11 +122,10 @@ public final class StoredColumns {
     return Stream.concat(
             Stream.of(keyOf(store, record)),
             state.rows().keySet().stream()
-                .filter(
-                    key ->
-                        key.record() == record
-                            && key.store().startsWith(kind)
-                            && key.store().endsWith(SUFFIX))
+                .filter(key ->
+                    key.record() == record
+                        && key.store().startsWith(kind)
+                        && key.store().endsWith(SUFFIX))
                 .sorted(Comparator.comparing(Durable.Key::store)))
         .toList();
   }
@@ -153,21 +145,19 @@ public final class StoredColumns {
   public static Stream<Site> replacingWrites(Durable before, Durable after) {
     return after.rows().entrySet().stream()
         .filter(entry -> before.rows().containsKey(entry.getKey()))
-        .flatMap(
-            entry -> {
-              Map<String, Val> earlier =
-                  Objects.requireNonNull(before.rows().get(entry.getKey())).columns();
-              return entry.getValue().columns().entrySet().stream()
-                  .flatMap(
-                      column ->
-                          column.getValue() instanceof Cell now
-                                  && earlier.get(column.getKey()) instanceof Cell then
-                                  && now.constant.isPresent()
-                                  && then.constant.isPresent()
-                                  && !now.constant.equals(then.constant)
-                              ? Stream.of(now.write)
-                              : Stream.empty());
-            });
+        .flatMap(entry -> {
+          Map<String, Val> earlier =
+              Objects.requireNonNull(before.rows().get(entry.getKey())).columns();
+          return entry.getValue().columns().entrySet().stream()
+              .flatMap(column ->
+                  column.getValue() instanceof Cell now
+                          && earlier.get(column.getKey()) instanceof Cell then
+                          && now.constant.isPresent()
+                          && then.constant.isPresent()
+                          && !now.constant.equals(then.constant)
+                      ? Stream.of(now.write)
+                      : Stream.empty());
+        });
   }
 
   /**
@@ -187,14 +177,12 @@ public final class StoredColumns {
     Map<List<String>, Cell> cells = cellsOf(state, record);
     return !marks.isEmpty()
         && marks.entrySet().stream()
-            .allMatch(
-                mark -> {
-                  Cell cell = cells.get(mark.getKey());
-                  return cell != null
-                      && (cell.constant.equals(mark.getValue())
-                          || cell.possible.stream()
-                              .anyMatch(mark.getValue().orElseThrow()::equals));
-                });
+            .allMatch(mark -> {
+              Cell cell = cells.get(mark.getKey());
+              return cell != null
+                  && (cell.constant.equals(mark.getValue())
+                      || cell.possible.stream().anyMatch(mark.getValue().orElseThrow()::equals));
+            });
   }
 
   private static Map<List<String>, Optional<Val>> constantsOf(Durable state, int record) {
@@ -208,15 +196,13 @@ public final class StoredColumns {
     Map<List<String>, Cell> cells = new HashMap<>();
     state
         .rows()
-        .forEach(
-            (key, row) ->
-                row.columns()
-                    .forEach(
-                        (name, value) -> {
-                          if (key.record() == record && value instanceof Cell cell) {
-                            cells.put(List.of(key.store(), name), cell);
-                          }
-                        }));
+        .forEach((key, row) ->
+            row.columns()
+                .forEach((name, value) -> {
+                  if (key.record() == record && value instanceof Cell cell) {
+                    cells.put(List.of(key.store(), name), cell);
+                  }
+                }));
     return cells;
   }
 

@@ -63,12 +63,10 @@ final class Stores {
     Optional<Transaction> transaction =
         statement
             .map(known -> known.connection.transaction)
-            .or(
-                () ->
-                    access.relational()
-                        ? machine.thread.innermost(
-                            AroundAdvice.Resource.DATABASE, access.database())
-                        : Optional.empty());
+            .or(() ->
+                access.relational()
+                    ? machine.thread.innermost(AroundAdvice.Resource.DATABASE, access.database())
+                    : Optional.empty());
     List<List<Val>> rows = RowOperands.of(statement, call);
     Data all = Data.at(step.site());
     for (List<Val> row : rows) {
@@ -297,20 +295,18 @@ final class Stores {
         machine.loadedRows.columnsAt(new Durable.Key(write.store(), record.index()));
     machine.run.fieldsWalked += columns.size();
     entityOf(record, rows)
-        .ifPresent(
-            entity -> {
-              machine.run.storedTypes.add(entity.type());
-              entity.fields.forEach((slot, value) -> columns.put(slot.name(), value));
-            });
+        .ifPresent(entity -> {
+          machine.run.storedTypes.add(entity.type());
+          entity.fields.forEach((slot, value) -> columns.put(slot.name(), value));
+        });
     columns
         .values()
-        .removeIf(
-            value ->
-                !(value instanceof Data
-                    || value instanceof Rec
-                    || value instanceof Val.Literal
-                    || value instanceof Val.Num
-                    || value instanceof Val.Offset));
+        .removeIf(value ->
+            !(value instanceof Data
+                || value instanceof Rec
+                || value instanceof Val.Literal
+                || value instanceof Val.Num
+                || value instanceof Val.Offset));
     return columns;
   }
 

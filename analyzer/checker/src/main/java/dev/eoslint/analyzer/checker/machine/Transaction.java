@@ -131,17 +131,15 @@ final class Transaction {
       rollBack(site, machine);
       throw new Thrown(Failure.of(commitFailure));
     }
-    work.forEach(
-        done ->
-            machine.log(
-                new RunEvent(
-                    done.kind(), done.site(), done.records(), done.step(), done.detail(), site)));
+    work.forEach(done ->
+        machine.log(
+            new RunEvent(
+                done.kind(), done.site(), done.records(), done.step(), done.detail(), site)));
     machine.durable = over(machine.durable);
     machine.run.visits.addAll(visits);
-    offsets.forEach(
-        (partition, offset) ->
-            machine.commits.moveCommitted(
-                partition, offset, offsetsSent, RunEvent.Detail.IN_KAFKA_TRANSACTION));
+    offsets.forEach((partition, offset) ->
+        machine.commits.moveCommitted(
+            partition, offset, offsetsSent, RunEvent.Detail.IN_KAFKA_TRANSACTION));
     machine.snapshot();
     machine.startSection();
     List.copyOf(afterCommit).forEach(Runnable::run);

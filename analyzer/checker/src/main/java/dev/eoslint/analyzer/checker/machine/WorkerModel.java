@@ -91,13 +91,12 @@ final class WorkerModel {
       return;
     }
     doubt(before, place);
-    offsets.forEach(
-        (partition, offset) -> {
-          // The worker ignores an offset that lies past what it has delivered.
-          if (offset <= accepted.getOrDefault(partition, -1)) {
-            machine.commits.moveCommitted(partition, offset, place, RunEvent.Detail.BY_CONTAINER);
-          }
-        });
+    offsets.forEach((partition, offset) -> {
+      // The worker ignores an offset that lies past what it has delivered.
+      if (offset <= accepted.getOrDefault(partition, -1)) {
+        machine.commits.moveCommitted(partition, offset, place, RunEvent.Detail.BY_CONTAINER);
+      }
+    });
     machine.snapshot();
   }
 
@@ -130,10 +129,8 @@ final class WorkerModel {
     List<RunEvent> events = machine.run.events;
     boolean queued =
         events.stream()
-            .anyMatch(
-                event ->
-                    event.kind() == RunEvent.Kind.HELD
-                        && event.detail() == RunEvent.Detail.DRAINED);
+            .anyMatch(event ->
+                event.kind() == RunEvent.Kind.HELD && event.detail() == RunEvent.Detail.DRAINED);
     boolean failed =
         events.stream()
             .skip(before)

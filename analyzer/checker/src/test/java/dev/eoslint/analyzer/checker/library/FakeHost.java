@@ -34,10 +34,9 @@ final class FakeHost implements Host {
   }
 
   static Val failing() {
-    return function(
-        arguments -> {
-          throw new Thrown(Failure.of("IOException"));
-        });
+    return function(arguments -> {
+      throw new Thrown(Failure.of("IOException"));
+    });
   }
 
   Val logging(String event) {
@@ -131,11 +130,10 @@ final class FakeHost implements Host {
   @Override
   public PendingResult spawn(Op.Call call, boolean ordered, Supplier<Val> task) {
     PendingResult promise = new PendingResult();
-    tasks.add(
-        () -> {
-          PendingResult ran = Futures.attempt(task);
-          ran.failure().ifPresentOrElse(promise::fail, () -> promise.complete(ran.result()));
-        });
+    tasks.add(() -> {
+      PendingResult ran = Futures.attempt(task);
+      ran.failure().ifPresentOrElse(promise::fail, () -> promise.complete(ran.result()));
+    });
     return promise;
   }
 

@@ -135,14 +135,13 @@ final class ConsumerModelTest {
     Program program = code.main(false, code.pollLoop(code.attempt(commit, "RuntimeException")));
 
     Map.of(ConsumerModel.MEMBERSHIP_LOST, 0b11111, ConsumerModel.TIMEOUT, 0b11000)
-        .forEach(
-            (exception, second) -> {
-              Fault fault = new Fault(Fault.Kind.THROWS, commit.step(), 0, exception);
+        .forEach((exception, second) -> {
+          Fault fault = new Fault(Fault.Kind.THROWS, commit.step(), 0, exception);
 
-              assertThat(records(Machine.run(program, scenario(Input.FULL, fault)), Kind.DELIVERED))
-                  .as(exception)
-                  .containsExactly(0b00111, second);
-            });
+          assertThat(records(Machine.run(program, scenario(Input.FULL, fault)), Kind.DELIVERED))
+              .as(exception)
+              .containsExactly(0b00111, second);
+        });
   }
 
   private Run run(boolean autoCommit, Op... body) {

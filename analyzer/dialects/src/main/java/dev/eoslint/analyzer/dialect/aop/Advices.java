@@ -64,10 +64,9 @@ public final class Advices {
             && boundary.path().equals(frame.path())
             && method
                 .annotationsWithOwner()
-                .anyMatch(
-                    annotation ->
-                        annotation.site().equals(boundary.site())
-                            && annotation.simpleName().equals("Transactional"))) {
+                .anyMatch(annotation ->
+                    annotation.site().equals(boundary.site())
+                        && annotation.simpleName().equals("Transactional"))) {
           found.add(transaction(boundary.site(), Resource.DATABASE, Propagation.JOIN, ""));
         }
       }

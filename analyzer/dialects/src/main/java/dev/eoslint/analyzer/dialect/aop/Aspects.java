@@ -63,11 +63,10 @@ public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogu
                   callee -> new Pointcut(method, callee, 0).of(annotation) != Pointcut.Match.NO,
                   callee ->
                       Optional.of(method)
-                          .filter(
-                              any ->
-                                  annotation.simpleName().equals("Around")
-                                      && new Pointcut(method, callee, 0).of(annotation)
-                                          == Pointcut.Match.YES)));
+                          .filter(any ->
+                              annotation.simpleName().equals("Around")
+                                  && new Pointcut(method, callee, 0).of(annotation)
+                                      == Pointcut.Match.YES)));
         }
       }
     }
@@ -91,14 +90,13 @@ public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogu
             .toList();
     type.declaredMethods(method -> method.hasAnnotation("AroundInvoke"))
         .filter(method -> !onlyObserves(method, /* around= */ true, idleCode))
-        .forEach(
-            method ->
-                found.add(
-                    new Aspect(
-                        method.declaration().nameSite(),
-                        method.displayName(),
-                        works(method),
-                        callee -> hasAny(callee, bindings))));
+        .forEach(method ->
+            found.add(
+                new Aspect(
+                    method.declaration().nameSite(),
+                    method.displayName(),
+                    works(method),
+                    callee -> hasAny(callee, bindings))));
   }
 
   /** An advisor is taken to apply to the annotations and types that its class names, or to all. */
@@ -111,15 +109,13 @@ public record Aspects(JavaProject project, IdleCode idleCode, Catalogue catalogu
             type.declaration().extended().stream(),
             type.find(Expression.Creation.class).map(Expression.Creation::type))
         .filter(advisor -> LibraryName.SPRING_ADVISOR.matches(advisor.simpleName()))
-        .forEach(
-            advisor ->
-                found.add(
-                    new Aspect(
-                        advisor.site(),
-                        advisor.simpleName(),
-                        /* works= */ true,
-                        callee ->
-                            named.isEmpty() || hasAny(callee, named) || isAny(callee, named))));
+        .forEach(advisor ->
+            found.add(
+                new Aspect(
+                    advisor.site(),
+                    advisor.simpleName(),
+                    /* works= */ true,
+                    callee -> named.isEmpty() || hasAny(callee, named) || isAny(callee, named))));
   }
 
   private static boolean hasAny(Callee callee, List<String> annotations) {

@@ -30,11 +30,10 @@ public record AssumedAdvice(JavaProject project, IdleCode idleCode) {
 
   private Stream<Assumption> ofAspect(TypeSymbol type) {
     return type.declaration().methods().stream()
-        .flatMap(
-            declared ->
-                declared.annotations().stream()
-                    .filter(annotation -> Aspects.ADVICE.contains(annotation.simpleName()))
-                    .flatMap(annotation -> ofAdvice(new MethodSymbol(type, declared), annotation)));
+        .flatMap(declared ->
+            declared.annotations().stream()
+                .filter(annotation -> Aspects.ADVICE.contains(annotation.simpleName()))
+                .flatMap(annotation -> ofAdvice(new MethodSymbol(type, declared), annotation)));
   }
 
   private Stream<Assumption> ofAdvice(MethodSymbol advice, Annotation annotation) {
@@ -50,21 +49,19 @@ public record AssumedAdvice(JavaProject project, IdleCode idleCode) {
         .find(Expression.Call.class)
         .filter(call -> call.name().equals("proceed"))
         .filter(call -> !call.arguments().stream().allMatch(given -> given.isCallOf("getArgs")))
-        .map(
-            call ->
-                new Assumption(
-                    call.site(),
-                    "The arguments that this advice passes on keep the record's data and its keys.",
-                    mayApply));
+        .map(call ->
+            new Assumption(
+                call.site(),
+                "The arguments that this advice passes on keep the record's data and its keys.",
+                mayApply));
   }
 
   private static Stream<Assumption> ofXmlBeans(TypeSymbol type) {
     return type.declaration().annotation("ImportResource").stream()
-        .map(
-            annotation ->
-                new Assumption(
-                    annotation.site(),
-                    "The XML bean definitions neither replace nor advise a bean of this pipeline.",
-                    callee -> true));
+        .map(annotation ->
+            new Assumption(
+                annotation.site(),
+                "The XML bean definitions neither replace nor advise a bean of this pipeline.",
+                callee -> true));
   }
 }

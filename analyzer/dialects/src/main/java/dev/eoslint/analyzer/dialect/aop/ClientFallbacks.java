@@ -76,18 +76,16 @@ public record ClientFallbacks(ModuleContext module) implements FrameworkModel {
     return Stream.concat(
             RetryPolicies.typesIn(feign, "fallback").map(type -> engine.singleton(type, state)),
             RetryPolicies.typesIn(feign, "fallbackFactory")
-                .flatMap(
-                    factory ->
-                        implementation(factory, "create", 1)
-                            .map(
-                                create ->
-                                    engine.invoke(
-                                        create,
-                                        engine.singleton(factory, state),
-                                        List.of(AbstractValue.opaque()),
-                                        state,
-                                        frame,
-                                        call.site()))))
+                .flatMap(factory ->
+                    implementation(factory, "create", 1)
+                        .map(create ->
+                            engine.invoke(
+                                create,
+                                engine.singleton(factory, state),
+                                List.of(AbstractValue.opaque()),
+                                state,
+                                frame,
+                                call.site()))))
         .toList();
   }
 
@@ -114,10 +112,9 @@ public record ClientFallbacks(ModuleContext module) implements FrameworkModel {
   private Optional<MergedAnnotation> feign(Invocation call) {
     return clientOf(call).stream()
         .filter(client -> module.project().mentions("FeignClient"))
-        .flatMap(
-            client ->
-                Stream.concat(
-                    Stream.of(client), client.project().subtypesMentioning(client, "FeignClient")))
+        .flatMap(client ->
+            Stream.concat(
+                Stream.of(client), client.project().subtypesMentioning(client, "FeignClient")))
         .flatMap(client -> MergedAnnotations.on(client, FEIGN).stream())
         .filter(found -> !found.elements("fallback", "fallbackFactory").isEmpty())
         .filter(found -> mayBeSwitchedOn())

@@ -31,13 +31,12 @@ public record ClientHandlers(JavaProject project) {
 
   public List<Aspects.Aspect> find() {
     return KINDS.stream()
-        .flatMap(
-            kind ->
-                project.filesContaining(kind.client()).stream()
-                    .filter(file -> !file.isInLibrary())
-                    .filter(file -> project.contentOf(file).contains("Handler("))
-                    .flatMap(file -> project.typesIn(file).stream())
-                    .flatMap(type -> setIn(type, kind)))
+        .flatMap(kind ->
+            project.filesContaining(kind.client()).stream()
+                .filter(file -> !file.isInLibrary())
+                .filter(file -> project.contentOf(file).contains("Handler("))
+                .flatMap(file -> project.typesIn(file).stream())
+                .flatMap(type -> setIn(type, kind)))
         .toList();
   }
 
@@ -46,13 +45,12 @@ public record ClientHandlers(JavaProject project) {
         .filter(call -> kind.setters().contains(call.name()) && !call.arguments().isEmpty())
         .map(call -> call.arguments().get(call.arguments().size() - 1))
         .filter(handler -> !fails(handler, type))
-        .map(
-            handler ->
-                new Aspects.Aspect(
-                    handler.site(),
-                    "the error handler of " + kind.client(),
-                    /* works= */ false,
-                    callee -> kind.types().matches(callee.types().get(0))));
+        .map(handler ->
+            new Aspects.Aspect(
+                handler.site(),
+                "the error handler of " + kind.client(),
+                /* works= */ false,
+                callee -> kind.types().matches(callee.types().get(0))));
   }
 
   private static boolean fails(Expression handler, TypeSymbol in) {
@@ -75,13 +73,12 @@ public record ClientHandlers(JavaProject project) {
   private static boolean fails(TypeSymbol handler) {
     return handler.lineage().stream()
         .flatMap(type -> type.declaration().methods().stream())
-        .allMatch(
-            method ->
-                switch (method.name()) {
-                  case "handleError" -> method.body().filter(Syntax::alwaysThrows).isPresent();
-                  case "hasError" -> seesServerErrors(method);
-                  default -> true;
-                });
+        .allMatch(method ->
+            switch (method.name()) {
+              case "handleError" -> method.body().filter(Syntax::alwaysThrows).isPresent();
+              case "hasError" -> seesServerErrors(method);
+              default -> true;
+            });
   }
 
   private static boolean seesServerErrors(Method test) {

@@ -54,12 +54,11 @@ record Pointcut(MethodSymbol declaring, Callee callee, int depth) {
     return AnnotationValue.of(annotation, "pointcut", declaring.owner())
         .or(() -> AnnotationValue.of(annotation, "value", declaring.owner()))
         .flatMap(AnnotationValue::text)
-        .map(
-            text ->
-                anyOf(
-                    text.replaceAll("\\s+", " ")
-                        .replaceAll("(?i) and ", " && ")
-                        .replaceAll("(?i) or ", " || ")))
+        .map(text ->
+            anyOf(
+                text.replaceAll("\\s+", " ")
+                    .replaceAll("(?i) and ", " && ")
+                    .replaceAll("(?i) or ", " || ")))
         .orElse(Match.MAYBE);
   }
 

@@ -108,10 +108,9 @@ record RetryPolicies(MethodSymbol method) {
     }
     return Stream.of(
             find(SPRING)
-                .filter(
-                    found ->
-                        mentions("EnableResilientMethods")
-                            || mentions("RetryAnnotationBeanPostProcessor"))
+                .filter(found ->
+                    mentions("EnableResilientMethods")
+                        || mentions("RetryAnnotationBeanPostProcessor"))
                 .map(RetryPolicies::ofSpring),
             RESILIENCE4J.stream().flatMap(this::ofResilience4j),
             find(SPRING_RETRY).filter(found -> mentions("EnableRetry")).map(this::ofSpringRetry),
@@ -163,16 +162,12 @@ record RetryPolicies(MethodSymbol method) {
   private Policy ofSpringRetry(MergedAnnotation found) {
     List<AnnotationValue> delays =
         found.elements("backoff").stream()
-            .flatMap(
-                backOff ->
-                    backOff.annotation().stream()
-                        .flatMap(
-                            nested ->
-                                Stream.of("delay", "value")
-                                    .flatMap(
-                                        name ->
-                                            AnnotationValue.of(nested, name, backOff.scope())
-                                                .stream())))
+            .flatMap(backOff ->
+                backOff.annotation().stream()
+                    .flatMap(nested ->
+                        Stream.of("delay", "value")
+                            .flatMap(name ->
+                                AnnotationValue.of(nested, name, backOff.scope()).stream())))
             .toList();
     AroundAdvice.Attempts attempts =
         new AroundAdvice.Attempts(
@@ -194,23 +189,20 @@ record RetryPolicies(MethodSymbol method) {
   private List<Recovery> recoverMethods(Optional<String> name) {
     List<MethodSymbol> candidates =
         MergedAnnotations.methodsOf(method.owner()).stream()
-            .filter(
-                each ->
-                    name.map(each.declaration().name()::equals).orElseGet(() -> isRecover(each)))
+            .filter(each ->
+                name.map(each.declaration().name()::equals).orElseGet(() -> isRecover(each)))
             .toList();
     boolean exact = candidates.stream().anyMatch(this::returnsTheSame);
     return candidates.stream()
-        .filter(
-            each ->
-                exact
-                    ? returnsTheSame(each)
-                    : ErasedTypes.mayFit(method.returnType(), each.returnType()))
-        .filter(
-            each ->
-                takesArguments(
-                    afterException(each),
-                    (given, taken) ->
-                        ErasedTypes.mayFit(given, taken) || ErasedTypes.isSubtype(taken, given)))
+        .filter(each ->
+            exact
+                ? returnsTheSame(each)
+                : ErasedTypes.mayFit(method.returnType(), each.returnType()))
+        .filter(each ->
+            takesArguments(
+                afterException(each),
+                (given, taken) ->
+                    ErasedTypes.mayFit(given, taken) || ErasedTypes.isSubtype(taken, given)))
         .sorted(
             Comparator.<MethodSymbol, Integer>comparing(each -> -typesOf(each).size())
                 .thenComparing(each -> !takesArguments(afterException(each), ErasedTypes::isSame)))
@@ -252,14 +244,12 @@ record RetryPolicies(MethodSymbol method) {
         text(found, "fallbackMethod").filter(LibraryName.FALLBACK_METHOD_NAME::matches);
     int count = typesOf(method).size();
     return MergedAnnotations.methodsOf(method.owner()).stream()
-        .filter(
-            each ->
-                name.map(each.declaration().name()::equals).orElseGet(() -> returnsTheSame(each)))
-        .filter(
-            each ->
-                typesOf(each).size() == 1
-                    || (typesOf(each).size() == count + 1
-                        && takesArguments(typesOf(each), ErasedTypes::isSame)))
+        .filter(each ->
+            name.map(each.declaration().name()::equals).orElseGet(() -> returnsTheSame(each)))
+        .filter(each ->
+            typesOf(each).size() == 1
+                || (typesOf(each).size() == count + 1
+                    && takesArguments(typesOf(each), ErasedTypes::isSame)))
         .filter(each -> ErasedTypes.mayFit(each.returnType(), method.returnType()))
         .filter(each -> isException(each, typesOf(each).size() - 1))
         .sorted(Comparator.comparing(each -> -typesOf(each).size()))
@@ -303,11 +293,10 @@ record RetryPolicies(MethodSymbol method) {
                     .filter(each -> takesArguments(typesOf(each), ErasedTypes::isSame)),
                 typesIn(found, "value").flatMap(handler -> handler.methods("handle", 1).stream()))
             .limit(1)
-            .flatMap(
-                each ->
-                    applyOn.isEmpty()
-                        ? Stream.of(Recovery.of(each, -1))
-                        : applyOn.stream().map(type -> new Recovery(each, type, -1)))
+            .flatMap(each ->
+                applyOn.isEmpty()
+                    ? Stream.of(Recovery.of(each, -1))
+                    : applyOn.stream().map(type -> new Recovery(each, type, -1)))
             .toList();
     return new Policy(
         found.site(), AroundAdvice.Attempts.ONE, recoveries, found.exceptions("skipOn"), true);
@@ -316,9 +305,8 @@ record RetryPolicies(MethodSymbol method) {
   /** Returns the classes of the project that an attribute names. */
   static Stream<TypeSymbol> typesIn(MergedAnnotation found, String member) {
     return found.elements(member).stream()
-        .flatMap(
-            value ->
-                value.className().map(value.scope()::named).flatMap(JavaType::symbol).stream());
+        .flatMap(value ->
+            value.className().map(value.scope()::named).flatMap(JavaType::symbol).stream());
   }
 
   private static boolean isRecover(MethodSymbol method) {

@@ -96,10 +96,9 @@ public record Weaver(MethodSymbol advice, MethodSymbol target) {
     boolean ordered =
         advice.owner().declaration().annotation("Order").stream()
             .flatMap(order -> order.member("value").stream())
-            .anyMatch(
-                value ->
-                    value instanceof Expression.Literal
-                        || value.lastName().filter("HIGHEST_PRECEDENCE"::equals).isPresent());
+            .anyMatch(value ->
+                value instanceof Expression.Literal
+                    || value.lastName().filter("HIGHEST_PRECEDENCE"::equals).isPresent());
     return !target.declaration().variableArity()
         && callee.onClass().stream().noneMatch(mark -> is(mark, all))
         && callee.onMethod().stream().noneMatch(mark -> is(mark, ordered ? others : all));

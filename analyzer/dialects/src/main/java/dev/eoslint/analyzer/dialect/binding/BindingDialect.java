@@ -58,17 +58,15 @@ public final class BindingDialect implements Dialect {
           .resolve(variable.type())
           .symbol()
           .filter(type -> type.superTypeNames().stream().anyMatch(CONFIGURATIONS::contains))
-          .flatMap(
-              type ->
-                  files
-                      .onlyOneFor(type)
-                      .map(
-                          root ->
-                              at.singleton(
-                                  type.qualifiedName(),
-                                  () ->
-                                      new ObjectBinder(at, type.declaration().nameSite())
-                                          .value(JavaType.of(type), root))));
+          .flatMap(type ->
+              files
+                  .onlyOneFor(type)
+                  .map(root ->
+                      at.singleton(
+                          type.qualifiedName(),
+                          () ->
+                              new ObjectBinder(at, type.declaration().nameSite())
+                                  .value(JavaType.of(type), root))));
     }
   }
 }

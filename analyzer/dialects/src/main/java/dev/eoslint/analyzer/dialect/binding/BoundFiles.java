@@ -46,14 +46,13 @@ final class BoundFiles {
         .filter(any -> source.text().isEmpty())
         .flatMap(AbstractValue::text)
         .map(name -> configurations.structuredFiles(scheme + name, call.site().file()))
-        .flatMap(
-            files -> {
-              List<DataNode> roots =
-                  files.stream()
-                      .flatMap(file -> DataNode.rootOf(file, /* assumed= */ false).stream())
-                      .toList();
-              return roots.size() == files.size() ? anyOf(roots) : Optional.empty();
-            });
+        .flatMap(files -> {
+          List<DataNode> roots =
+              files.stream()
+                  .flatMap(file -> DataNode.rootOf(file, /* assumed= */ false).stream())
+                  .toList();
+          return roots.size() == files.size() ? anyOf(roots) : Optional.empty();
+        });
   }
 
   /**
@@ -62,13 +61,12 @@ final class BoundFiles {
    */
   private Optional<DataNode> anyOf(List<DataNode> roots) {
     if (roots.stream()
-            .map(
-                root ->
-                    List.of(
-                        Folders.parent(root.site().file()),
-                        root.members().keySet(),
-                        root.flat().entries().keySet().stream()
-                            .anyMatch(key -> key.endsWith("group.id"))))
+            .map(root ->
+                List.of(
+                    Folders.parent(root.site().file()),
+                    root.members().keySet(),
+                    root.flat().entries().keySet().stream()
+                        .anyMatch(key -> key.endsWith("group.id"))))
             .distinct()
             .count()
         != 1) {

@@ -80,15 +80,13 @@ record CommandLineOptions(Configurations configurations)
       return Optional.empty();
     }
     return AnnotationValue.of(option, "defaultValue", owner)
-        .flatMap(
-            written ->
-                written
-                    .text()
-                    // picocli fills in ${env:NAME} at run time.
-                    .filter(text -> !text.contains("${"))
-                    .<Value>map(text -> new Value.Known(text, List.of(written.site()))))
-        .map(
-            fallback ->
-                new Value.External(names.get(0), Optional.of(fallback), fallback.origins()));
+        .flatMap(written ->
+            written
+                .text()
+                // picocli fills in ${env:NAME} at run time.
+                .filter(text -> !text.contains("${"))
+                .<Value>map(text -> new Value.Known(text, List.of(written.site()))))
+        .map(fallback ->
+            new Value.External(names.get(0), Optional.of(fallback), fallback.origins()));
   }
 }

@@ -29,16 +29,13 @@ record ConfigNames(ConfigKeys keys) implements LibrarySemantics {
   @Override
   public Optional<AbstractValue> call(Invocation call) {
     return Optional.ofNullable(ROLES.get(call.typeName()))
-        .map(
-            role ->
-                keys.keys(role).stream()
-                    .map(key -> AbstractValue.known(key.name(), call.site()))
-                    .toList())
-        .map(
-            names ->
-                call.state()
-                    .reference(
-                        HeapObject.Sequence.ofJust(names)
-                            .as(HeapObject.Sequence.Shape.IMMUTABLE_SET)));
+        .map(role ->
+            keys.keys(role).stream()
+                .map(key -> AbstractValue.known(key.name(), call.site()))
+                .toList())
+        .map(names ->
+            call.state()
+                .reference(
+                    HeapObject.Sequence.ofJust(names).as(HeapObject.Sequence.Shape.IMMUTABLE_SET)));
   }
 }

@@ -101,11 +101,10 @@ final class DataNode {
                   leaf.orElseGet(AbstractValue::opaque),
                   other.leaf.orElseGet(AbstractValue::opaque)));
     }
-    members.forEach(
-        (name, own) ->
-            joined.members.put(
-                name,
-                Optional.ofNullable(other.members.get(name)).map(own::or).orElseGet(own::perhaps)));
+    members.forEach((name, own) ->
+        joined.members.put(
+            name,
+            Optional.ofNullable(other.members.get(name)).map(own::or).orElseGet(own::perhaps)));
     other.members.forEach(
         (name, its) -> joined.members.computeIfAbsent(name, any -> its.perhaps()));
     return joined;
@@ -132,13 +131,11 @@ final class DataNode {
   }
 
   private void addLeaves(String prefix, Map<String, ConfigMap.Entry> entries) {
-    members.forEach(
-        (name, member) -> {
-          member.leaf.ifPresent(
-              value ->
-                  entries.put(prefix + name, new ConfigMap.Entry(value, member.site, name, false)));
-          member.addLeaves(prefix + name + ".", entries);
-        });
+    members.forEach((name, member) -> {
+      member.leaf.ifPresent(value ->
+          entries.put(prefix + name, new ConfigMap.Entry(value, member.site, name, false)));
+      member.addLeaves(prefix + name + ".", entries);
+    });
   }
 
   Site site() {

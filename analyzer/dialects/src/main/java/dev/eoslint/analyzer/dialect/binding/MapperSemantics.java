@@ -106,12 +106,11 @@ final class MapperSemantics implements LibrarySemantics {
     return token
         .text()
         .map(call.frame().type()::named)
-        .or(
-            () ->
-                call.state().objects(token, Instance.class).stream()
-                    .flatMap(reference -> reference.type().superTypes().stream())
-                    .flatMap(parent -> parent.arguments().stream())
-                    .findFirst());
+        .or(() ->
+            call.state().objects(token, Instance.class).stream()
+                .flatMap(reference -> reference.type().superTypes().stream())
+                .flatMap(parent -> parent.arguments().stream())
+                .findFirst());
   }
 
   private Optional<AbstractValue> onTree(DataNode node, Invocation call) {

@@ -55,10 +55,9 @@ record ObjectBinder(Execution at, Site site) {
     }
     return type.symbol()
         .filter(own -> own.isConcreteClass() || isRecord(own))
-        .filter(
-            own ->
-                own.declaration().annotations().stream()
-                    .noneMatch(each -> each.simpleName().equals("JsonDeserialize")))
+        .filter(own ->
+            own.declaration().annotations().stream()
+                .noneMatch(each -> each.simpleName().equals("JsonDeserialize")))
         .map(own -> object(own, node))
         .orElseGet(() -> AbstractValue.ofType(type));
   }
@@ -110,11 +109,10 @@ record ObjectBinder(Execution at, Site site) {
     }
     creator.ifPresent(constructor -> invoke(constructor, self, arguments));
     fieldsOf(type)
-        .forEach(
-            field ->
-                node.member(namesOf(field))
-                    .filter(member -> !taken.contains(member))
-                    .ifPresent(member -> set(self, field, value(field.type(), member))));
+        .forEach(field ->
+            node.member(namesOf(field))
+                .filter(member -> !taken.contains(member))
+                .ifPresent(member -> set(self, field, value(field.type(), member))));
     return self;
   }
 

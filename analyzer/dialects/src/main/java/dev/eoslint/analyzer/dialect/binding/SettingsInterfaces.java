@@ -28,11 +28,10 @@ record SettingsInterfaces(Configurations configurations) implements LibrarySeman
         .flatMap(JavaType::symbol)
         .filter(type -> call.arguments().isEmpty() && type.isInterface())
         .filter(type -> type.superTypeNames().contains(CONFIG))
-        .flatMap(
-            type ->
-                type.methods(call.method(), 0).stream()
-                    .findFirst()
-                    .flatMap(method -> valueOf(method, type)));
+        .flatMap(type ->
+            type.methods(call.method(), 0).stream()
+                .findFirst()
+                .flatMap(method -> valueOf(method, type)));
   }
 
   private Optional<AbstractValue> valueOf(MethodSymbol method, TypeSymbol type) {
@@ -43,22 +42,19 @@ record SettingsInterfaces(Configurations configurations) implements LibrarySeman
             .flatMap(AnnotationValue::text)
             .orElse(method.declaration().name());
     return inFiles(key, type)
-        .or(
-            () ->
-                values("DefaultValue", annotations, method.owner())
-                    .findFirst()
-                    .flatMap(
-                        written ->
-                            written
-                                .text()
-                                // OWNER fills in ${other.key} at run time.
-                                .filter(text -> !text.contains("${"))
-                                .map(text -> AbstractValue.known(text, written.site()))))
-        .map(
-            fallback ->
-                ExternalValues.withDefault(
-                    AbstractValue.of(configurations.variable(key, method.declaration().nameSite())),
-                    fallback));
+        .or(() ->
+            values("DefaultValue", annotations, method.owner())
+                .findFirst()
+                .flatMap(written ->
+                    written
+                        .text()
+                        // OWNER fills in ${other.key} at run time.
+                        .filter(text -> !text.contains("${"))
+                        .map(text -> AbstractValue.known(text, written.site()))))
+        .map(fallback ->
+            ExternalValues.withDefault(
+                AbstractValue.of(configurations.variable(key, method.declaration().nameSite())),
+                fallback));
   }
 
   /** Without {@code @Sources}, the file is named after the interface. */

@@ -43,12 +43,11 @@ final class CallbackSemantics implements LibrarySemantics {
     Frame recovering = call.frame().inScope(new Frame.ExceptionHandler(call.site()));
     return call.argument(1)
         .filter(recovery -> takesContext)
-        .map(
-            recovery ->
-                AbstractValue.join(
-                    result,
-                    call.engine()
-                        .run(recovery, arguments, call.state(), recovering, Engine.Timing.MAYBE)))
+        .map(recovery ->
+            AbstractValue.join(
+                result,
+                call.engine()
+                    .run(recovery, arguments, call.state(), recovering, Engine.Timing.MAYBE)))
         .orElse(result);
   }
 }

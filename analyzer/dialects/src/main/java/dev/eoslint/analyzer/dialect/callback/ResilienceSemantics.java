@@ -117,30 +117,27 @@ final class ResilienceSemantics implements ThirdPartySemantics {
       return Optional.of(call.newObject(root + "FailsafeExecutor", attributes));
     } else if (method.equals("run") || method.equals("get")) {
       return call.receiverAttribute(FALLBACK)
-          .map(
-              fallback ->
-                  AbstractValue.join(
-                      call.run(call.argumentOrOpaque(0), List.of(), Engine.Timing.IN_PLACE),
-                      handle(fallback, call)));
+          .map(fallback ->
+              AbstractValue.join(
+                  call.run(call.argumentOrOpaque(0), List.of(), Engine.Timing.IN_PLACE),
+                  handle(fallback, call)));
     }
     return Optional.empty();
   }
 
   private static Optional<AbstractValue> fallbackAmongArguments(Invocation call) {
     return call.arguments().stream()
-        .flatMap(
-            argument ->
-                Stream.concat(
-                    Stream.of(argument),
-                    call.state().objects(argument, HeapObject.Sequence.class).stream()
-                        .flatMap(list -> list.elements().stream())))
-        .filter(
-            policy ->
-                Stream.concat(
-                        policy.typeIfOpaque().stream(),
-                        call.state().objects(policy, HeapObject.LibraryObject.class).stream()
-                            .map(HeapObject.LibraryObject::type))
-                    .anyMatch(type -> isOfFailsafe(type.name(), "Fallback")))
+        .flatMap(argument ->
+            Stream.concat(
+                Stream.of(argument),
+                call.state().objects(argument, HeapObject.Sequence.class).stream()
+                    .flatMap(list -> list.elements().stream())))
+        .filter(policy ->
+            Stream.concat(
+                    policy.typeIfOpaque().stream(),
+                    call.state().objects(policy, HeapObject.LibraryObject.class).stream()
+                        .map(HeapObject.LibraryObject::type))
+                .anyMatch(type -> isOfFailsafe(type.name(), "Fallback")))
         .findFirst()
         .map(policy -> call.state().attribute(policy, FUNCTION).orElseGet(AbstractValue::opaque));
   }

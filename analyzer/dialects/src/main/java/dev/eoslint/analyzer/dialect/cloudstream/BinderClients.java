@@ -89,10 +89,9 @@ final class BinderClients {
   /** Returns whether {@code producer} belongs to the binder that serves {@code binding}. */
   boolean isOfBinder(ClientFact producer, Binding binding) {
     return producers.entrySet().stream()
-        .anyMatch(
-            known ->
-                known.getValue().equals(producer)
-                    && binding.always(view -> view.environment().equals(known.getKey().binder())));
+        .anyMatch(known ->
+            known.getValue().equals(producer)
+                && binding.always(view -> view.environment().equals(known.getKey().binder())));
   }
 
   private ClientFact producerFor(Binding binding, Site user) {
@@ -135,11 +134,10 @@ final class BinderClients {
    */
   private boolean isCalledByBridge(ClientFact producer) {
     return uses.stream()
-            .anyMatch(
-                use ->
-                    use.role() == Role.INPUT
-                        && bridgeTargets.contains(use.binding().name())
-                        && isOfBinder(producer, use.binding()))
+            .anyMatch(use ->
+                use.role() == Role.INPUT
+                    && bridgeTargets.contains(use.binding().name())
+                    && isOfBinder(producer, use.binding()))
         && uses.stream()
             .anyMatch(use -> use.role() == Role.OUTPUT && use.client().equals(producer));
   }
@@ -162,17 +160,13 @@ final class BinderClients {
     if (ids.mayBePerPartition(ListenerIds.Listener.OF_RECORDS)) {
       var fencing = ids.fencingOf(ListenerIds.Listener.OF_RECORDS);
       transactingInListeners.stream()
-          .filter(
-              producer ->
-                  !transactingOutsideListeners.contains(producer) && !isCalledByBridge(producer))
-          .forEach(
-              producer ->
-                  producer.replaceIdentities(
-                      producer.identities().stream()
-                          .map(
-                              prefix ->
-                                  ListenerIds.withPartition(prefix, fencing, /* proven= */ true))
-                          .toList()));
+          .filter(producer ->
+              !transactingOutsideListeners.contains(producer) && !isCalledByBridge(producer))
+          .forEach(producer ->
+              producer.replaceIdentities(
+                  producer.identities().stream()
+                      .map(prefix -> ListenerIds.withPartition(prefix, fencing, /* proven= */ true))
+                      .toList()));
     }
     StrayProperties strays =
         new StrayProperties(

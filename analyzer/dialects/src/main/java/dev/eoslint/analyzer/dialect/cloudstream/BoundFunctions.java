@@ -138,12 +138,11 @@ record BoundFunctions(
             function
                 .frame(scopes)
                 .method()
-                .ifPresent(
-                    method ->
-                        facts
-                            .flows()
-                            .running()
-                            .ifPresent(flow -> flow.reaches(method.declaration().site())));
+                .ifPresent(method ->
+                    facts
+                        .flows()
+                        .running()
+                        .ifPresent(flow -> flow.reaches(method.declaration().site())));
             value =
                 engine.run(
                     code,

@@ -100,11 +100,10 @@ final class Channels implements LibrarySemantics, FrameworkModel {
         .flatMap(type -> type.methods(call.method(), 0).stream())
         .flatMap(method -> MergedAnnotations.on(method, OUTPUT).stream())
         .findFirst()
-        .flatMap(
-            output ->
-                output.member("value").isPresent()
-                    ? text(output, Execution.of(call))
-                    : Optional.of(call.method()));
+        .flatMap(output ->
+            output.member("value").isPresent()
+                ? text(output, Execution.of(call))
+                : Optional.of(call.method()));
   }
 
   /** The channel of a binding is also a bean with the binding's name. */
@@ -170,19 +169,17 @@ final class Channels implements LibrarySemantics, FrameworkModel {
         MergedAnnotations.on(method, SpringTypes.SEND_TO).stream().findFirst();
     Optional<Binding> output = sendTo.flatMap(reply -> text(reply, at)).flatMap(this::binding);
     name.flatMap(this::binding)
-        .ifPresent(
-            input ->
-                inputs.run(
-                    input,
-                    new Inputs.Listener(method, annotation.site(), payload),
-                    interpreter,
-                    scope -> {
-                      interpreter.runRoot(method, List.of(scope));
-                      output.ifPresent(
-                          binding ->
-                              outputs.sendResult(
-                                  binding, sendTo.orElseThrow().site(), at.frame().inScope(scope)));
-                    }));
+        .ifPresent(input ->
+            inputs.run(
+                input,
+                new Inputs.Listener(method, annotation.site(), payload),
+                interpreter,
+                scope -> {
+                  interpreter.runRoot(method, List.of(scope));
+                  output.ifPresent(binding ->
+                      outputs.sendResult(
+                          binding, sendTo.orElseThrow().site(), at.frame().inScope(scope)));
+                }));
   }
 
   /**
@@ -191,15 +188,13 @@ final class Channels implements LibrarySemantics, FrameworkModel {
   private void runUsersOfSource(Interpreter interpreter) {
     List<MethodSymbol> senders =
         beans.typesMentioning("messaging").stream()
-            .filter(
-                type ->
-                    Stream.of("Source", "Processor")
-                        .flatMap(name -> type.resolveName(name).stream())
-                        .anyMatch(known -> STANDARD.contains(known.name())))
+            .filter(type ->
+                Stream.of("Source", "Processor")
+                    .flatMap(name -> type.resolveName(name).stream())
+                    .anyMatch(known -> STANDARD.contains(known.name())))
             .flatMap(TypeSymbol::declaredMethods)
-            .filter(
-                method ->
-                    CalledNames.in(method.declaration()).containsAll(Set.of("output", "send")))
+            .filter(method ->
+                CalledNames.in(method.declaration()).containsAll(Set.of("output", "send")))
             .toList();
     interpreter.runRemaining(senders, () -> module.facts().startExecution(Optional.empty()));
   }

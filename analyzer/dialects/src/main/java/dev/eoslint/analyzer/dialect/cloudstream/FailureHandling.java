@@ -79,10 +79,9 @@ record FailureHandling(Binders binders, SpringBeans beans) {
     Optional<SpringProperty> bean =
         input.any(view -> view.kafka("consumer.common-error-handler-bean-name"));
     Optional<SpringProperty> deadLetters =
-        input.any(
-            view ->
-                view.kafka("consumer.enable-dlq")
-                    .filter(set -> !BindingView.is(Optional.of(set), "false")));
+        input.any(view ->
+            view.kafka("consumer.enable-dlq")
+                .filter(set -> !BindingView.is(Optional.of(set), "false")));
     if (!binders.isDecidedByProperties()
         || binders.code().mentions("ListenerContainerWithDlqAndRetryCustomizer")) {
       return new Outcome(Optional.empty(), Optional.empty(), wording);
@@ -139,15 +138,14 @@ record FailureHandling(Binders binders, SpringBeans beans) {
     SpringBeans.unique(beans.endingWith("." + CUSTOMIZER))
         .filter(bean -> !bean.isConditional())
         .map(bean -> roots.obtain(bean.method(), at.state()))
-        .ifPresent(
-            code ->
-                at.engine()
-                    .run(
-                        code,
-                        List.of(container, destination, group),
-                        at.state(),
-                        at.atStartup().frame(),
-                        Engine.Timing.IN_PLACE));
+        .ifPresent(code ->
+            at.engine()
+                .run(
+                    code,
+                    List.of(container, destination, group),
+                    at.state(),
+                    at.atStartup().frame(),
+                    Engine.Timing.IN_PLACE));
     return at.attribute(container, ErrorHandlerSemantics.HANDLER)
         .or(() -> at.attribute(container, ErrorHandlerSemantics.AFTER_ROLLBACK));
   }

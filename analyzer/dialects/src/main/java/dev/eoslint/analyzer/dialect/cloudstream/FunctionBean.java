@@ -80,10 +80,9 @@ record FunctionBean(MethodSymbol method, boolean isFactory, JavaType signature) 
     return Stream.concat(
             MergedAnnotations.on(method, PROFILE).stream(),
             MergedAnnotations.on(method.owner(), PROFILE).stream())
-        .allMatch(
-            annotation ->
-                annotation.elements("value").stream()
-                    .anyMatch(expression -> expression.text().map(profile::accepts).orElse(true)));
+        .allMatch(annotation ->
+            annotation.elements("value").stream()
+                .anyMatch(expression -> expression.text().map(profile::accepts).orElse(true)));
   }
 
   Site site() {
@@ -103,9 +102,8 @@ record FunctionBean(MethodSymbol method, boolean isFactory, JavaType signature) 
     Optional<JavaType> result = result(signature);
     boolean nothing =
         result
-            .flatMap(
-                type ->
-                    isPublisher(type) ? type.arguments().stream().findFirst() : Optional.of(type))
+            .flatMap(type ->
+                isPublisher(type) ? type.arguments().stream().findFirst() : Optional.of(type))
             .filter(type -> type.simpleName().equals("Void"))
             .isPresent();
     return nothing || signature.name().endsWith("Consumer")

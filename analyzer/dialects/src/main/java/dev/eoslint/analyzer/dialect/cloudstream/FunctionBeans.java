@@ -21,11 +21,10 @@ record FunctionBeans(SpringBeans beans) {
   List<FunctionBean> named(String name) {
     List<FunctionBean> factories =
         beans.named(name).stream()
-            .flatMap(
-                bean ->
-                    signatureOf(bean.type())
-                        .map(type -> new FunctionBean(bean.method(), true, type))
-                        .stream())
+            .flatMap(bean ->
+                signatureOf(bean.type())
+                    .map(type -> new FunctionBean(bean.method(), true, type))
+                    .stream())
             .toList();
     return factories.isEmpty() ? component(name).stream().toList() : factories;
   }
@@ -33,14 +32,12 @@ record FunctionBeans(SpringBeans beans) {
   private Optional<FunctionBean> component(String name) {
     return beans.typesMentioning("function").stream()
         .filter(type -> beanName(type).filter(name::equals).isPresent())
-        .flatMap(
-            type ->
-                signatureOf(JavaType.of(type))
-                    .flatMap(
-                        signature ->
-                            functionMethod(type, signature)
-                                .map(method -> new FunctionBean(method, false, signature)))
-                    .stream())
+        .flatMap(type ->
+            signatureOf(JavaType.of(type))
+                .flatMap(signature ->
+                    functionMethod(type, signature)
+                        .map(method -> new FunctionBean(method, false, signature)))
+                .stream())
         .findFirst();
   }
 
@@ -49,11 +46,10 @@ record FunctionBeans(SpringBeans beans) {
     return type.declaration().annotations().stream()
         .filter(annotation -> STEREOTYPES.contains(annotation.simpleName()))
         .findFirst()
-        .map(
-            stereotype ->
-                AnnotationValue.of(stereotype, "value", type)
-                    .flatMap(AnnotationValue::text)
-                    .orElseGet(() -> BeanProperties.beanNameOf(simple)));
+        .map(stereotype ->
+            AnnotationValue.of(stereotype, "value", type)
+                .flatMap(AnnotationValue::text)
+                .orElseGet(() -> BeanProperties.beanNameOf(simple)));
   }
 
   private static Optional<JavaType> signatureOf(JavaType type) {
@@ -67,9 +63,8 @@ record FunctionBeans(SpringBeans beans) {
   }
 
   private static Optional<MethodSymbol> functionMethod(TypeSymbol type, JavaType signature) {
-    return type.declaredMethods(
-            method ->
-                METHODS.contains(method.name()) && method.accepts(FunctionBean.arity(signature)))
+    return type.declaredMethods(method ->
+            METHODS.contains(method.name()) && method.accepts(FunctionBean.arity(signature)))
         .findFirst();
   }
 }

@@ -53,12 +53,9 @@ record InputJudgement(
         .steps(Operation.Basic.DATABASE_WRITE)
         .findFirst()
         .filter(write -> isAnonymous())
-        .map(
-            write ->
-                new DeliveryHazard.AnonymousGroup(
-                    listener.entry(),
-                    write.site(),
-                    CloudStreamWording.anonymousGroup(input.first())));
+        .map(write ->
+            new DeliveryHazard.AnonymousGroup(
+                listener.entry(), write.site(), CloudStreamWording.anonymousGroup(input.first())));
   }
 
   private boolean isAnonymous() {
@@ -68,18 +65,16 @@ record InputJudgement(
   private Stream<DeliveryHazard> mismatches() {
     return mode.stream()
         .filter(known -> !listener.isReactive())
-        .flatMap(
-            known ->
-                placesOfMismatch(known)
-                    .map(
-                        site ->
-                            new DeliveryHazard.AcknowledgmentMismatch(
-                                site,
-                                known.name(),
-                                known.isManual(),
-                                known.setting(),
-                                false,
-                                CloudStreamWording.acknowledgments(known, input.first()))));
+        .flatMap(known ->
+            placesOfMismatch(known)
+                .map(site ->
+                    new DeliveryHazard.AcknowledgmentMismatch(
+                        site,
+                        known.name(),
+                        known.isManual(),
+                        known.setting(),
+                        false,
+                        CloudStreamWording.acknowledgments(known, input.first()))));
   }
 
   private Stream<Site> placesOfMismatch(AckMode known) {
@@ -103,16 +98,13 @@ record InputJudgement(
 
   private Optional<DeliveryHazard> manualWithAutoCommit(ClientFact consumer) {
     return mode.filter(AckMode::isManual)
-        .flatMap(
-            manual ->
-                autoCommit(consumer)
-                    .filter(
-                        setting ->
-                            setting.value().text().filter("true"::equalsIgnoreCase).isPresent())
-                    .map(
-                        setting ->
-                            new DeliveryHazard.ManualModeWithAutoCommit(
-                                setting.site(), manual.name(), listener.entry())));
+        .flatMap(manual ->
+            autoCommit(consumer)
+                .filter(
+                    setting -> setting.value().text().filter("true"::equalsIgnoreCase).isPresent())
+                .map(setting ->
+                    new DeliveryHazard.ManualModeWithAutoCommit(
+                        setting.site(), manual.name(), listener.entry())));
   }
 
   private static Optional<Setting> autoCommit(ClientFact consumer) {
@@ -134,13 +126,12 @@ record InputJudgement(
         .map(TracedStep::site)
         .findFirst()
         .or(() -> Optional.of(listener.entry()).filter(entry -> transactional))
-        .map(
-            work ->
-                EvidentHarms.skipped(
-                    listener.entry(),
-                    FailureHandler.LOGGING_HANDLER,
-                    work,
-                    CloudStreamWording.reactive(transactional)));
+        .map(work ->
+            EvidentHarms.skipped(
+                listener.entry(),
+                FailureHandler.LOGGING_HANDLER,
+                work,
+                CloudStreamWording.reactive(transactional)));
   }
 
   /**
@@ -195,10 +186,9 @@ record InputJudgement(
             "No property from outside the sources changes the ack mode or the error handling of the binding.");
       }
       // Code that acknowledges expects a manual mode, and not the default.
-      mode.or(
-              () ->
-                  AckMode.assumed(input, binders)
-                      .filter(any -> !trace.has(Operation.Basic.ACKNOWLEDGE)))
+      mode.or(() ->
+              AckMode.assumed(input, binders)
+                  .filter(any -> !trace.has(Operation.Basic.ACKNOWLEDGE)))
           .ifPresentOrElse(
               known -> stateCommit(known, flow, consumer),
               () ->
@@ -248,10 +238,9 @@ record InputJudgement(
     List<TracedStep> acknowledgments = trace.steps(Operation.Basic.ACKNOWLEDGE).toList();
     return !acknowledgments.isEmpty()
         && acknowledgments.stream()
-            .allMatch(
-                ack ->
-                    ack.isSynchronous()
-                        && !ack.frame().handlesException()
-                        && !trace.has(step -> step.isWork() && step.follows(ack)));
+            .allMatch(ack ->
+                ack.isSynchronous()
+                    && !ack.frame().handlesException()
+                    && !trace.has(step -> step.isWork() && step.follows(ack)));
   }
 }

@@ -122,10 +122,9 @@ record Inputs(
   }
 
   private static boolean takesSingleRecords(Binding input) {
-    return input.always(
-        view ->
-            view.common("consumer.batch-mode").isEmpty()
-                || BindingView.is(view.common("consumer.batch-mode"), "false"));
+    return input.always(view ->
+        view.common("consumer.batch-mode").isEmpty()
+            || BindingView.is(view.common("consumer.batch-mode"), "false"));
   }
 
   private Frame.EnclosingScope open(

@@ -38,10 +38,9 @@ final class MessagingSemantics implements LibrarySemantics {
   MessagingSemantics(ModuleContext module, Binders binders, Outputs outputs) {
     this.facts = module.facts();
     this.asynchronous =
-        new Deferred<>(
-            () ->
-                module.project().filesContaining("StreamBridge").stream()
-                    .anyMatch(file -> binders.code().contains(file, ".setAsync(")));
+        new Deferred<>(() ->
+            module.project().filesContaining("StreamBridge").stream()
+                .anyMatch(file -> binders.code().contains(file, ".setAsync(")));
     this.binders = binders;
     this.outputs = outputs;
   }
@@ -100,12 +99,9 @@ final class MessagingSemantics implements LibrarySemantics {
       facts
           .flows()
           .running()
-          .ifPresent(
-              flow ->
-                  flow.leavesOpen(
-                      call.site(),
-                      "StreamBridge may send on other threads.",
-                      "Remove setAsync()."));
+          .ifPresent(flow ->
+              flow.leavesOpen(
+                  call.site(), "StreamBridge may send on other threads.", "Remove setAsync()."));
     }
     return outputs.send(binding, call);
   }

@@ -226,11 +226,10 @@ final class Outputs {
     // The binder creates its transactional producer at startup, whoever uses it.
     binders
         .binding("")
-        .flatMap(
-            binding ->
-                bridges.isEmpty()
-                    ? binding.where(view -> view.transactionIdPrefix().isPresent())
-                    : Optional.of(binding))
+        .flatMap(binding ->
+            bridges.isEmpty()
+                ? binding.where(view -> view.transactionIdPrefix().isPresent())
+                : Optional.of(binding))
         .filter(binding -> outputs.isEmpty() && !isBinderUnused())
         .ifPresent(
             binding -> binders.firstSite().ifPresent(site -> clients.producer(binding, site)));

@@ -81,12 +81,11 @@ record SendPlacement(FactCollector facts, BinderClients clients) {
   private static Optional<Claim> inTransaction(ScopeFact open, Site send) {
     return open.producer()
         .filter(known -> open.kind() == TransactionScope.Kind.LISTENER_CONTAINER)
-        .map(
-            known ->
-                new Claim(
-                    Claim.Confirmation.IN_TRANSACTION,
-                    send,
-                    "The binder sends in the container's transaction."));
+        .map(known ->
+            new Claim(
+                Claim.Confirmation.IN_TRANSACTION,
+                send,
+                "The binder sends in the container's transaction."));
   }
 
   /** Returns how a send outside any transaction is confirmed. */

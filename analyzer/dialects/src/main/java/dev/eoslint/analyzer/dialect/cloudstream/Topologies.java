@@ -144,9 +144,8 @@ final class Topologies {
     if (!found && binders.hasStreamsBinder()) {
       binders
           .firstSite()
-          .ifPresent(
-              site ->
-                  add("", binders.streamsBinding("", binders.environment().views()), site, false));
+          .ifPresent(site ->
+              add("", binders.streamsBinding("", binders.environment().views()), site, false));
     }
   }
 
@@ -158,20 +157,17 @@ final class Topologies {
             .toList();
     configs.stream()
         .flatMap(config -> config.settings().stream())
-        .filter(
-            setting ->
-                setting
-                    .value()
-                    .text()
-                    .filter(StreamsBinderSettings.SKIPPING_HANDLER::equals)
-                    .isPresent())
-        .forEach(
-            setting ->
-                facts
-                    .streams()
-                    .addDroppingHandler(
-                        new DroppingHandler(
-                            StreamsBinderSettings.SKIPPING_HANDLER, setting.site())));
+        .filter(setting ->
+            setting
+                .value()
+                .text()
+                .filter(StreamsBinderSettings.SKIPPING_HANDLER::equals)
+                .isPresent())
+        .forEach(setting ->
+            facts
+                .streams()
+                .addDroppingHandler(
+                    new DroppingHandler(StreamsBinderSettings.SKIPPING_HANDLER, setting.site())));
     found = true;
     return clients.streams(input, configs, site);
   }

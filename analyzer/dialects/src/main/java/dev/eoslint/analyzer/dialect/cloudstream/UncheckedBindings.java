@@ -77,14 +77,12 @@ record UncheckedBindings(ModuleContext module, Binders binders, BinderClients cl
   private Optional<Site> firstUse() {
     return binders
         .firstSite()
-        .or(
-            () ->
-                start(
-                    module.project().filesContaining("cloud").stream()
-                        .filter(
-                            file ->
-                                binders.code().contains(file, "org.springframework.cloud.stream"))
-                        .toList()));
+        .or(() ->
+            start(
+                module.project().filesContaining("cloud").stream()
+                    .filter(
+                        file -> binders.code().contains(file, "org.springframework.cloud.stream"))
+                    .toList()));
   }
 
   private boolean hasFunctionBean(SourceFile file) {

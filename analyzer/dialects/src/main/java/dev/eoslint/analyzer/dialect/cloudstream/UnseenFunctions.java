@@ -20,10 +20,8 @@ record UnseenFunctions(
   void add(FunctionDefinition definition) {
     Optional<SourceFile> source =
         binders.code().inOtherLanguages(definition.functions().get(0)).stream()
-            .filter(
-                file ->
-                    binders.code().contains(file, "Bean")
-                        || binders.code().contains(file, "Component"))
+            .filter(file ->
+                binders.code().contains(file, "Bean") || binders.code().contains(file, "Component"))
             .findFirst();
     boolean topology =
         binders.hasStreamsBinder()
@@ -64,11 +62,10 @@ record UnseenFunctions(
     flow.leavesOpen(
         entry, "The code of the function is not in the Java sources.", "Review it manually.");
     Frame.EnclosingScope scope = inputs.addUnseen(input, flow);
-    output.ifPresent(
-        binding -> {
-          outputs.sendUnseenResult(binding, scope);
-          outputs.show(binding, binding.site().orElseThrow(), flow);
-        });
+    output.ifPresent(binding -> {
+      outputs.sendUnseenResult(binding, scope);
+      outputs.show(binding, binding.site().orElseThrow(), flow);
+    });
   }
 
   private Optional<Binding> configured(String name, FunctionDefinition definition) {

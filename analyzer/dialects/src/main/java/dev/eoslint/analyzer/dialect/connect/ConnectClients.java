@@ -63,10 +63,8 @@ final class ConnectClients {
     return ClientConfig.unknown(role)
         .withSettings(
             worker.properties().stripped(prefix(role)).stream()
-                .filter(
-                    setting ->
-                        !setting.key().equals(TRANSACTIONAL_ID)
-                            && !setting.key().startsWith(OVERRIDE))
+                .filter(setting ->
+                    !setting.key().equals(TRANSACTIONAL_ID) && !setting.key().startsWith(OVERRIDE))
                 .toList());
   }
 
@@ -75,10 +73,8 @@ final class ConnectClients {
     String prefix = prefix(role);
     boolean agreed =
         connector
-            .ofWorkers(
-                worker ->
-                    Optional.of(meaning(worker, role))
-                        .filter(any -> worker.properties().complete()))
+            .ofWorkers(worker ->
+                Optional.of(meaning(worker, role)).filter(any -> worker.properties().complete()))
             .isPresent();
     List<Setting> settings = new ArrayList<>();
     if (agreed || connector.workers().size() == 1) {
@@ -110,19 +106,17 @@ final class ConnectClients {
     List<Setting> settings =
         Stream.of("consumer.", "source.consumer.")
             .flatMap(prefix -> properties.stripped(prefix).stream())
-            .filter(
-                setting ->
-                    !setting.key().equals(AUTO_COMMIT) && !setting.key().startsWith(OVERRIDE))
+            .filter(setting ->
+                !setting.key().equals(AUTO_COMMIT) && !setting.key().startsWith(OVERRIDE))
             .toList();
     List<IgnoredSetting> ignored =
         Stream.of("consumer.override.", "source.cluster.", "source.cluster.consumer.", "")
             .flatMap(prefix -> properties.get(prefix + ISOLATION).stream())
-            .map(
-                setting ->
-                    ignored(
-                        setting,
-                        ISOLATION,
-                        "MirrorMaker gives its source consumer only the keys under consumer. and source.consumer."))
+            .map(setting ->
+                ignored(
+                    setting,
+                    ISOLATION,
+                    "MirrorMaker gives its source consumer only the keys under consumer. and source.consumer."))
             .toList();
     return new ClientConfig(
         ClientRole.CONSUMER,

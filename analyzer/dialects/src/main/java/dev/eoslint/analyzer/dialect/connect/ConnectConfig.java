@@ -67,11 +67,10 @@ record ConnectConfig(List<Setting> settings, boolean complete, Site site, String
   /** Returns the setting of {@code key} if it has one of these values, in any letter case. */
   Optional<Setting> when(String key, String... values) {
     return get(key)
-        .filter(
-            any ->
-                text(key)
-                    .filter(text -> Stream.of(values).anyMatch(text::equalsIgnoreCase))
-                    .isPresent());
+        .filter(any ->
+            text(key)
+                .filter(text -> Stream.of(values).anyMatch(text::equalsIgnoreCase))
+                .isPresent());
   }
 
   /** Returns the setting that takes effect for each key that matches. */

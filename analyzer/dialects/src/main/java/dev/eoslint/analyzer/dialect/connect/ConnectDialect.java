@@ -60,11 +60,10 @@ public final class ConnectDialect implements Dialect {
       plugIns.tasks(PlugIns.SINK_TASK, "put", 1).forEach(task -> sinks.run(task, interpreter));
       plugIns
           .tasks(PlugIns.SOURCE_TASK, "poll", 0)
-          .forEach(
-              task -> {
-                SourceTasks.start(task, interpreter, facts);
-                SourceTasks.report(task, facts);
-              });
+          .forEach(task -> {
+            SourceTasks.start(task, interpreter, facts);
+            SourceTasks.report(task, facts);
+          });
     }
 
     @Override

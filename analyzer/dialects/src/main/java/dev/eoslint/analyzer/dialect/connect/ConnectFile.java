@@ -128,12 +128,11 @@ final class ConnectFile {
     for (ConfigDocument document : content.documents()) {
       document
           .find("kind")
-          .filter(
-              kind ->
-                  document
-                      .find("apiVersion")
-                      .filter(version -> version.value().startsWith("kafka.strimzi.io/"))
-                      .isPresent())
+          .filter(kind ->
+              document
+                  .find("apiVersion")
+                  .filter(version -> version.value().startsWith("kafka.strimzi.io/"))
+                  .isPresent())
           .ifPresentOrElse(
               kind -> readResource(document, kind), () -> readPlain(document, complete, json));
     }
@@ -151,24 +150,22 @@ final class ConnectFile {
       case "KafkaConnector" ->
           resource
               .find("spec.class")
-              .map(
-                  type ->
-                      new Connector(
-                          name.orElseGet(file::name),
-                          type.value(),
-                          ConnectConfig.under("spec.config.", resource, type.site()),
-                          List.of(),
-                          false,
-                          false))
-              .ifPresent(
-                  connector ->
-                      connectors.add(
-                          new Declared(
-                              connector,
-                              resource
-                                  .find(STRIMZI_CLUSTER)
-                                  .map(ConfigEntry::value)
-                                  .or(() -> Optional.of("")))));
+              .map(type ->
+                  new Connector(
+                      name.orElseGet(file::name),
+                      type.value(),
+                      ConnectConfig.under("spec.config.", resource, type.site()),
+                      List.of(),
+                      false,
+                      false))
+              .ifPresent(connector ->
+                  connectors.add(
+                      new Declared(
+                          connector,
+                          resource
+                              .find(STRIMZI_CLUSTER)
+                              .map(ConfigEntry::value)
+                              .or(() -> Optional.of("")))));
       case "KafkaMirrorMaker2" -> Mirrors.ofResource(resource, kind.site()).forEach(this::add);
       default -> {}
     }

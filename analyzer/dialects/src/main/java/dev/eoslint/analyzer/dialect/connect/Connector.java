@@ -89,9 +89,8 @@ record Connector(
   Optional<Setting> unsupportedBoundary() {
     return properties
         .when(BOUNDARY, "connector")
-        .filter(
-            any ->
-                isDebeziumSource()
-                    || Stream.of(MIRROR, "FileStreamSourceConnector").anyMatch(this::is));
+        .filter(any ->
+            isDebeziumSource()
+                || Stream.of(MIRROR, "FileStreamSourceConnector").anyMatch(this::is));
   }
 }

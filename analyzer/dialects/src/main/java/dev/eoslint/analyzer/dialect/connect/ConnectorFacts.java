@@ -116,13 +116,12 @@ final class ConnectorFacts {
 
   private void stateSink() {
     SinkWrites.withoutKey(connector, "upsert", "update")
-        .ifPresent(
-            mode ->
-                flow.leavesOpen(
-                    mode.site(),
-                    "The sink has no primary key by which to find its rows.",
-                    "Set %s.".formatted(SinkWrites.keyMode(connector)),
-                    "ignored-guarantee-setting"));
+        .ifPresent(mode ->
+            flow.leavesOpen(
+                mode.site(),
+                "The sink has no primary key by which to find its rows.",
+                "Set %s.".formatted(SinkWrites.keyMode(connector)),
+                "ignored-guarantee-setting"));
     ConnectorHazards.autoCommit(connector)
         .ifPresentOrElse(
             setting ->
@@ -181,13 +180,12 @@ final class ConnectorFacts {
     boolean transactional = connector.isTransactional().orElse(false);
     flow.note(SourceReplay.of(connector));
     ExactlyOnceSupport.rejection(connector)
-        .ifPresent(
-            rejected ->
-                flow.leavesOpen(
-                    rejected.site(),
-                    "A distributed worker rejects the connector because of this setting.",
-                    "Correct or remove the setting.",
-                    "connector-exactly-once-not-enabled"));
+        .ifPresent(rejected ->
+            flow.leavesOpen(
+                rejected.site(),
+                "A distributed worker rejects the connector because of this setting.",
+                "Correct or remove the setting.",
+                "connector-exactly-once-not-enabled"));
 
     if (transactional) {
       Site enabled =

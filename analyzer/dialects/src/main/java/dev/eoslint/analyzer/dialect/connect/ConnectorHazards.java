@@ -87,15 +87,14 @@ final class ConnectorHazards {
 
   private static Optional<DeliveryHazard> keylessUpsert(Connector connector) {
     return SinkWrites.withoutKey(connector, "upsert")
-        .map(
-            mode ->
-                ineffective(
-                    mode,
-                    "JDBC sink cannot upsert without a primary key: %s is none."
-                        .formatted(SinkWrites.keyMode(connector)),
-                    "The task fails on its first record.",
-                    "Set %s to kafka, or to record_key if a key stands for one row. An existing table needs that primary key."
-                        .formatted(SinkWrites.keyMode(connector))));
+        .map(mode ->
+            ineffective(
+                mode,
+                "JDBC sink cannot upsert without a primary key: %s is none."
+                    .formatted(SinkWrites.keyMode(connector)),
+                "The task fails on its first record.",
+                "Set %s to kafka, or to record_key if a key stands for one row. An existing table needs that primary key."
+                    .formatted(SinkWrites.keyMode(connector))));
   }
 
   private static DeliveryHazard swallowed(
@@ -121,15 +120,14 @@ final class ConnectorHazards {
         .filter(Connector::isSink)
         .map(SinkWrites::of)
         .filter(write -> write.kind() == EffectKind.SQL && write.isUnguarded())
-        .map(
-            write ->
-                new DeliveryHazard.RepeatedWrite(
-                    write.site(),
-                    Explanation.of(
-                        "JDBC sink inserts rows without a primary key, so a redelivered record adds a second row.",
-                        "Connect redelivers the records since the last offset commit after a crash or rebalance.",
-                        "Set insert.mode to upsert and %s to kafka, or to record_key if a key stands for one row. An existing table needs that primary key."
-                            .formatted(SinkWrites.keyMode(connector)))));
+        .map(write ->
+            new DeliveryHazard.RepeatedWrite(
+                write.site(),
+                Explanation.of(
+                    "JDBC sink inserts rows without a primary key, so a redelivered record adds a second row.",
+                    "Connect redelivers the records since the last offset commit after a crash or rebalance.",
+                    "Set insert.mode to upsert and %s to kafka, or to record_key if a key stands for one row. An existing table needs that primary key."
+                        .formatted(SinkWrites.keyMode(connector)))));
   }
 
   /** The interval defaults to the worker's flush interval, which equals the default timeout. */
@@ -174,45 +172,37 @@ final class ConnectorHazards {
     return connector
         .properties()
         .get("producer.override." + ConnectClients.TRANSACTIONAL_ID)
-        .or(
-            () ->
-                connector.workers().stream()
-                    .flatMap(
-                        worker ->
-                            worker
-                                .properties()
-                                .get("producer." + ConnectClients.TRANSACTIONAL_ID)
-                                .stream())
-                    .findFirst())
+        .or(() ->
+            connector.workers().stream()
+                .flatMap(worker ->
+                    worker.properties().get("producer." + ConnectClients.TRANSACTIONAL_ID).stream())
+                .findFirst())
         .filter(any -> !connector.isSink())
-        .map(
-            id ->
-                ineffective(
-                    id,
-                    "%s does not make a connector transactional.".formatted(id.spelling()),
-                    "A worker with exactly-once support replaces the id with one per task. On any other, the tasks fail.",
-                    "Remove it, and enable %s on the workers.".formatted(Worker.EXACTLY_ONCE)));
+        .map(id ->
+            ineffective(
+                id,
+                "%s does not make a connector transactional.".formatted(id.spelling()),
+                "A worker with exactly-once support replaces the id with one per task. On any other, the tasks fail.",
+                "Remove it, and enable %s on the workers.".formatted(Worker.EXACTLY_ONCE)));
   }
 
   private static Optional<DeliveryHazard> forbiddenOverride(Connector connector) {
     return connector
         .ofWorkers(worker -> worker.properties().text("connector.client.config.override.policy"))
         .filter("None"::equals)
-        .flatMap(
-            any ->
-                connector
-                    .properties()
-                    .stripped(connector.isSink() ? "consumer.override." : "producer.override.")
-                    .stream()
-                    .findFirst())
-        .map(
-            override ->
-                ineffective(
-                    override,
-                    "%s is forbidden by the worker's override policy, None."
-                        .formatted(override.spelling()),
-                    "The worker rejects the connector.",
-                    "Move the key to the worker without 'override.', or allow it in connector.client.config.override.policy."));
+        .flatMap(any ->
+            connector
+                .properties()
+                .stripped(connector.isSink() ? "consumer.override." : "producer.override.")
+                .stream()
+                .findFirst())
+        .map(override ->
+            ineffective(
+                override,
+                "%s is forbidden by the worker's override policy, None."
+                    .formatted(override.spelling()),
+                "The worker rejects the connector.",
+                "Move the key to the worker without 'override.', or allow it in connector.client.config.override.policy."));
   }
 
   /**
@@ -221,20 +211,18 @@ final class ConnectorHazards {
    */
   private static Optional<DeliveryHazard> lostIsolation(Connector connector) {
     return ConnectClients.consumer(connector)
-        .filter(
-            config ->
-                connector.isSink()
-                    && connector.workers().isEmpty()
-                    && !config.mentions(ConnectClients.ISOLATION))
+        .filter(config ->
+            connector.isSink()
+                && connector.workers().isEmpty()
+                && !config.mentions(ConnectClients.ISOLATION))
         .flatMap(config -> config.ignoredSetting(ConnectClients.ISOLATION))
         .filter(ignored -> ignored.setting().value().text().equals(Optional.of("read_committed")))
-        .map(
-            ignored ->
-                ineffective(
-                    ignored.setting(),
-                    "%s has no effect on a connector.".formatted(ignored.setting().spelling()),
-                    ignored.reason(),
-                    "Rename the key to consumer.override.isolation.level."));
+        .map(ignored ->
+            ineffective(
+                ignored.setting(),
+                "%s has no effect on a connector.".formatted(ignored.setting().spelling()),
+                ignored.reason(),
+                "Rename the key to consumer.override.isolation.level."));
   }
 
   private static DeliveryHazard ineffective(

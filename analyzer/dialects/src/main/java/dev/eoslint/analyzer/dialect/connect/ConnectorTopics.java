@@ -25,14 +25,13 @@ final class ConnectorTopics {
     return Stream.of("topics", "topic", "kafka.topic", "table.include.list")
         .filter(key -> properties.text(key).filter(ConnectorTopics::isTooLong).isPresent())
         .flatMap(key -> properties.get(key).stream())
-        .map(
-            list ->
-                new CoverageGap(
-                    list.site(),
-                    CoverageGap.Kind.UNREADABLE_FILE,
-                    "The topics of this connector count as unknown: %s has more than %d entries."
-                        .formatted(list.spelling(), MAX_TOPICS),
-                    "Split the connector, or review its topics manually."));
+        .map(list ->
+            new CoverageGap(
+                list.site(),
+                CoverageGap.Kind.UNREADABLE_FILE,
+                "The topics of this connector count as unknown: %s has more than %d entries."
+                    .formatted(list.spelling(), MAX_TOPICS),
+                "Split the connector, or review its topics manually."));
   }
 
   private static boolean isTooLong(String list) {
@@ -66,9 +65,8 @@ final class ConnectorTopics {
         || properties.stripped("transforms.").stream()
             .filter(setting -> setting.key().endsWith(".type"))
             .map(setting -> setting.value().display())
-            .anyMatch(
-                type ->
-                    type.contains("Rout") || !LibraryName.STANDARD_TRANSFORMATION.matches(type));
+            .anyMatch(type ->
+                type.contains("Rout") || !LibraryName.STANDARD_TRANSFORMATION.matches(type));
   }
 
   /** An entry that is a pattern gives an unknown topic. */
@@ -79,11 +77,10 @@ final class ConnectorTopics {
         .filter(list -> !isTooLong(list))
         .flatMap(list -> Stream.of(list.split(",")))
         .map(String::strip)
-        .map(
-            name ->
-                LibraryName.TOPIC_NAME.matches(name)
-                    ? Value.known(topic.apply(name), site)
-                    : Value.unknown(site))
+        .map(name ->
+            LibraryName.TOPIC_NAME.matches(name)
+                ? Value.known(topic.apply(name), site)
+                : Value.unknown(site))
         .distinct()
         .collect(
             Collectors.collectingAndThen(

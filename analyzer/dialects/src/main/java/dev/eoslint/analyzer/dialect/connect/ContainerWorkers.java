@@ -76,31 +76,28 @@ final class ContainerWorkers {
     List<Setting> settings =
         variables.stream()
             .filter(variable -> variable.key().startsWith(PREFIX))
-            .map(
-                variable ->
-                    ConnectConfig.renamed(
-                        variable,
-                        variable
-                            .key()
-                            .substring(PREFIX.length())
-                            .toLowerCase(Locale.ROOT)
-                            .replace('_', '.')))
+            .map(variable ->
+                ConnectConfig.renamed(
+                    variable,
+                    variable
+                        .key()
+                        .substring(PREFIX.length())
+                        .toLowerCase(Locale.ROOT)
+                        .replace('_', '.')))
             .toList();
     boolean complete =
         !document.path().contains("templates/")
             && Stream.of(".env_file", ".envFrom", ".extends")
-                .noneMatch(
-                    key ->
-                        document.entries().stream()
-                            .anyMatch(entry -> entry.key().startsWith(container + key)));
+                .noneMatch(key ->
+                    document.entries().stream()
+                        .anyMatch(entry -> entry.key().startsWith(container + key)));
     return variables.stream()
         .filter(variable -> variable.key().matches("(CONNECT_)?CONFIG_STORAGE_TOPIC"))
         .findFirst()
-        .map(
-            marker ->
-                new Worker(
-                    new ConnectConfig(settings, complete, marker.site(), ""),
-                    Worker.Mode.CONTAINER,
-                    Optional.empty()));
+        .map(marker ->
+            new Worker(
+                new ConnectConfig(settings, complete, marker.site(), ""),
+                Worker.Mode.CONTAINER,
+                Optional.empty()));
   }
 }

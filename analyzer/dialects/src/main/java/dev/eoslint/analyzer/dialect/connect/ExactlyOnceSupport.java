@@ -37,14 +37,13 @@ final class ExactlyOnceSupport {
     if (connector.isSink()) {
       return Stream.of(Connector.EXACTLY_ONCE, Worker.EXACTLY_ONCE)
           .flatMap(key -> properties.get(key).stream())
-          .map(
-              setting ->
-                  hazard(
-                      setting,
-                      false,
-                      "%s has no effect on a sink connector.".formatted(setting.spelling()),
-                      "Connect delivers to sinks at least once, so a restart writes records twice.",
-                      "Remove it, and make the connector's writes idempotent, for example with an upsert."));
+          .map(setting ->
+              hazard(
+                  setting,
+                  false,
+                  "%s has no effect on a sink connector.".formatted(setting.spelling()),
+                  "Connect delivers to sinks at least once, so a restart writes records twice.",
+                  "Remove it, and make the connector's writes idempotent, for example with an upsert."));
     }
     return Stream.of(
             invalidValue(connector)
@@ -62,28 +61,26 @@ final class ExactlyOnceSupport {
   private static Optional<DeliveryHazard> invalidValue(Connector connector) {
     ConnectConfig properties = connector.properties();
     return invalid(properties, Connector.EXACTLY_ONCE, REJECTED, List.of("requested", "required"))
-        .or(
-            () ->
-                invalid(
-                    properties,
-                    Connector.BOUNDARY,
-                    REJECTED,
-                    List.of("poll", "interval", "connector")));
+        .or(() ->
+            invalid(
+                properties,
+                Connector.BOUNDARY,
+                REJECTED,
+                List.of("poll", "interval", "connector")));
   }
 
   /** Source: {@code DistributedHerder.validateSourceConnectorTransactionBoundary}. */
   private static Optional<DeliveryHazard> unsupportedBoundary(Connector connector) {
     return connector
         .unsupportedBoundary()
-        .map(
-            setting ->
-                hazard(
-                    setting,
-                    connector.isTransactional().orElse(false),
-                    "%s is connector, but %s cannot define its own transactions."
-                        .formatted(setting.spelling(), connector.simpleType()),
-                    REJECTED,
-                    "Set %s to poll.".formatted(setting.spelling())));
+        .map(setting ->
+            hazard(
+                setting,
+                connector.isTransactional().orElse(false),
+                "%s is connector, but %s cannot define its own transactions."
+                    .formatted(setting.spelling(), connector.simpleType()),
+                REJECTED,
+                "Set %s to poll.".formatted(setting.spelling())));
   }
 
   /** Returns the hazards of a whole file for the dedicated mode of MirrorMaker. */
@@ -96,18 +93,16 @@ final class ExactlyOnceSupport {
             .findFirst();
     if (enabled.isPresent()) {
       return enabled.stream()
-          .filter(
-              any ->
-                  file.textOr(INTERNAL_REST, "false").filter("false"::equalsIgnoreCase).isPresent())
-          .map(
-              setting ->
-                  hazard(
-                      setting,
-                      false,
-                      "MirrorMaker runs exactly once without its internal REST server.",
-                      "With more than one node, a task cannot ask the leader to fence its predecessors, and does not start.",
-                      "Set %s=true, and listeners to an address that only the other nodes can reach."
-                          .formatted(INTERNAL_REST)));
+          .filter(any ->
+              file.textOr(INTERNAL_REST, "false").filter("false"::equalsIgnoreCase).isPresent())
+          .map(setting ->
+              hazard(
+                  setting,
+                  false,
+                  "MirrorMaker runs exactly once without its internal REST server.",
+                  "With more than one node, a task cannot ask the leader to fence its predecessors, and does not start.",
+                  "Set %s=true, and listeners to an address that only the other nodes can reach."
+                      .formatted(INTERNAL_REST)));
     }
     return flows.stream().flatMap(flow -> withoutTargetAlias(flow, file).stream()).limit(1);
   }
@@ -116,33 +111,30 @@ final class ExactlyOnceSupport {
   private static Optional<DeliveryHazard> withoutTargetAlias(Connector flow, ConnectConfig file) {
     Worker worker = flow.workers().get(0);
     return file.when(Worker.EXACTLY_ONCE, "enabled")
-        .or(
-            () ->
-                file.when(Mirrors.sourceOf(flow) + "." + Worker.EXACTLY_ONCE, "enabled")
-                    .filter(any -> worker.properties().lacks(Worker.EXACTLY_ONCE)))
-        .map(
-            setting ->
-                hazard(
-                    setting,
-                    false,
-                    "%s has no effect on %s without the alias of the target cluster."
-                        .formatted(Worker.EXACTLY_ONCE, flow.name()),
-                    AT_LEAST_ONCE,
-                    enable(worker)));
+        .or(() ->
+            file.when(Mirrors.sourceOf(flow) + "." + Worker.EXACTLY_ONCE, "enabled")
+                .filter(any -> worker.properties().lacks(Worker.EXACTLY_ONCE)))
+        .map(setting ->
+            hazard(
+                setting,
+                false,
+                "%s has no effect on %s without the alias of the target cluster."
+                    .formatted(Worker.EXACTLY_ONCE, flow.name()),
+                AT_LEAST_ONCE,
+                enable(worker)));
   }
 
   private static Optional<DeliveryHazard> ofValue(Worker worker, Setting setting) {
     if (worker.mode() == Worker.Mode.STANDALONE) {
       return Optional.of(setting)
           .filter(any -> worker.properties().when(Worker.EXACTLY_ONCE, "disabled").isEmpty())
-          .map(
-              any ->
-                  hazard(
-                      setting,
-                      false,
-                      "%s has no effect on a standalone worker.".formatted(setting.spelling()),
-                      AT_LEAST_ONCE,
-                      enable(worker)));
+          .map(any ->
+              hazard(
+                  setting,
+                  false,
+                  "%s has no effect on a standalone worker.".formatted(setting.spelling()),
+                  AT_LEAST_ONCE,
+                  enable(worker)));
     }
     return invalid(
         worker.properties(),
@@ -156,15 +148,14 @@ final class ExactlyOnceSupport {
         .properties()
         .get(Connector.EXACTLY_ONCE)
         .filter(any -> worker.isExactlyOnce().equals(Optional.of(false)))
-        .map(
-            setting ->
-                hazard(
-                    setting,
-                    false,
-                    "%s has no effect on a worker: it is a key of connectors."
-                        .formatted(setting.spelling()),
-                    AT_LEAST_ONCE,
-                    enable(worker)));
+        .map(setting ->
+            hazard(
+                setting,
+                false,
+                "%s has no effect on a worker: it is a key of connectors."
+                    .formatted(setting.spelling()),
+                AT_LEAST_ONCE,
+                enable(worker)));
   }
 
   private static Optional<DeliveryHazard> workerKeyOf(Connector connector) {
@@ -172,16 +163,15 @@ final class ExactlyOnceSupport {
         .properties()
         .when(Worker.EXACTLY_ONCE, "enabled", "true", "required")
         .filter(any -> !connector.isTransactional().orElse(false))
-        .map(
-            setting ->
-                hazard(
-                    setting,
-                    false,
-                    "%s has no effect on a connector: it is a key of workers."
-                        .formatted(setting.spelling()),
-                    "Unless the workers set it, the connector runs at least once.",
-                    "Set it on the workers, and %s to required on the connector."
-                        .formatted(Connector.EXACTLY_ONCE)));
+        .map(setting ->
+            hazard(
+                setting,
+                false,
+                "%s has no effect on a connector: it is a key of workers."
+                    .formatted(setting.spelling()),
+                "Unless the workers set it, the connector runs at least once.",
+                "Set it on the workers, and %s to required on the connector."
+                    .formatted(Connector.EXACTLY_ONCE)));
   }
 
   private static Optional<DeliveryHazard> invalid(
@@ -189,19 +179,17 @@ final class ExactlyOnceSupport {
     return properties
         .text(key)
         .filter(text -> !text.isEmpty() && !allowed.contains(text.toLowerCase(Locale.ROOT)))
-        .flatMap(
-            text ->
-                properties
-                    .get(key)
-                    .map(
-                        setting ->
-                            hazard(
-                                setting,
-                                true,
-                                "%s is '%s', which is not a valid value."
-                                    .formatted(setting.spelling(), text),
-                                why,
-                                "Set it to one of %s.".formatted(String.join(", ", allowed)))));
+        .flatMap(text ->
+            properties
+                .get(key)
+                .map(setting ->
+                    hazard(
+                        setting,
+                        true,
+                        "%s is '%s', which is not a valid value."
+                            .formatted(setting.spelling(), text),
+                        why,
+                        "Set it to one of %s.".formatted(String.join(", ", allowed)))));
   }
 
   private static Optional<DeliveryHazard> unsupported(Connector connector) {
@@ -215,25 +203,24 @@ final class ExactlyOnceSupport {
     return connector
         .requiresExactlyOnce()
         .or(() -> properties.when(Connector.BOUNDARY, "connector", "interval"))
-        .map(
-            setting ->
-                new DeliveryHazard.ExactlyOnceUnavailable(
-                    setting.site(),
-                    rejected && connector.bound(),
-                    Optional.of(
-                        worker
-                            .properties()
-                            .get(Worker.EXACTLY_ONCE)
-                            .map(Setting::site)
-                            .orElseGet(worker::site)),
-                    Explanation.of(
-                        "The connector asks for exactly-once, but its worker %s."
-                            .formatted(
-                                standalone
-                                    ? "is standalone"
-                                    : "does not enable " + Worker.EXACTLY_ONCE),
-                        rejected ? REJECTED : AT_LEAST_ONCE,
-                        enable(worker))));
+        .map(setting ->
+            new DeliveryHazard.ExactlyOnceUnavailable(
+                setting.site(),
+                rejected && connector.bound(),
+                Optional.of(
+                    worker
+                        .properties()
+                        .get(Worker.EXACTLY_ONCE)
+                        .map(Setting::site)
+                        .orElseGet(worker::site)),
+                Explanation.of(
+                    "The connector asks for exactly-once, but its worker %s."
+                        .formatted(
+                            standalone
+                                ? "is standalone"
+                                : "does not enable " + Worker.EXACTLY_ONCE),
+                    rejected ? REJECTED : AT_LEAST_ONCE,
+                    enable(worker))));
   }
 
   private static String enable(Worker worker) {

@@ -62,12 +62,11 @@ final class InlineJson {
   private static String withoutShellSyntax(String object) {
     return SHELL
         .matcher(object)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group().length() == 2
-                        ? "_$"
-                        : "${" + "_".repeat(found.group().length() - 3) + "}"));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group().length() == 2
+                    ? "_$"
+                    : "${" + "_".repeat(found.group().length() - 3) + "}"));
   }
 
   private static int endOfObject(String content, int start) {

@@ -118,12 +118,10 @@ final class Mirrors {
   /** Returns the path of the cluster whose alias is the value of {@code key}. */
   private static Optional<String> cluster(ConfigDocument resource, String key) {
     return resource.find(key).stream()
-        .flatMap(
-            alias ->
-                resource.under("spec.clusters").stream()
-                    .filter(
-                        entry ->
-                            entry.key().endsWith("].alias") && entry.value().equals(alias.value())))
+        .flatMap(alias ->
+            resource.under("spec.clusters").stream()
+                .filter(entry ->
+                    entry.key().endsWith("].alias") && entry.value().equals(alias.value())))
         .map(entry -> entry.key().substring(0, entry.key().lastIndexOf('.')))
         .findFirst();
   }

@@ -55,10 +55,9 @@ record PlugIns(ModuleContext module) {
     List<TypeSymbol> connectors =
         types.isEmpty() ? List.of() : CONNECTORS.stream().flatMap(this::subclassesOf).toList();
     return types.stream()
-        .flatMap(
-            type ->
-                implementation(type, method, parameters, "Collection").stream()
-                    .map(work -> new Task(type, work, starting(type, connectors))))
+        .flatMap(type ->
+            implementation(type, method, parameters, "Collection").stream()
+                .map(work -> new Task(type, work, starting(type, connectors))))
         .toList();
   }
 
@@ -67,10 +66,9 @@ record PlugIns(ModuleContext module) {
       TypeSymbol type, String name, int parameters, String parameterType) {
     return type.methods(name, parameters).stream()
         .filter(method -> method.declaration().body().isPresent())
-        .filter(
-            method ->
-                method.declaration().parameters().stream()
-                    .allMatch(each -> each.type().simpleName().equals(parameterType)))
+        .filter(method ->
+            method.declaration().parameters().stream()
+                .allMatch(each -> each.type().simpleName().equals(parameterType)))
         .findFirst();
   }
 
@@ -95,11 +93,10 @@ record PlugIns(ModuleContext module) {
 
   private static List<TypeSymbol> starting(TypeSymbol task, List<TypeSymbol> connectors) {
     return connectors.stream()
-        .filter(
-            connector ->
-                implementation(connector, "taskClass", 0, "")
-                    .filter(method -> names(method, task))
-                    .isPresent())
+        .filter(connector ->
+            implementation(connector, "taskClass", 0, "")
+                .filter(method -> names(method, task))
+                .isPresent())
         .toList();
   }
 

@@ -88,30 +88,26 @@ final class SinkTasks {
     pipeline.markOfGroup();
     facts.addPipeline(pipeline);
     semantics
-        .seeksOf(
-            () ->
-                interpreter.runGuarded(
-                    task.work(),
-                    () -> live(task, pipeline, Execution.start(task.type(), interpreter.engine()))))
-        .forEach(
-            seek ->
-                flow.leavesOpen(
-                    seek,
-                    "The task tells Connect where to read, and the sources do not show that this is after its last written record.",
-                    "Review that it stores these offsets together with the records."));
+        .seeksOf(() ->
+            interpreter.runGuarded(
+                task.work(),
+                () -> live(task, pipeline, Execution.start(task.type(), interpreter.engine()))))
+        .forEach(seek ->
+            flow.leavesOpen(
+                seek,
+                "The task tells Connect where to read, and the sources do not show that this is after its last written record.",
+                "Review that it stores these offsets together with the records."));
   }
 
   private void live(PlugIns.Task task, PipelineFact pipeline, Execution at) {
     AbstractValue self = at.engine().singleton(task.type(), at.state());
     PlugIns.implementation(task.type(), "start", 1, "Map")
-        .ifPresent(
-            start ->
-                call(
-                    start,
-                    self,
-                    TaskConfigs.of(task, at)
-                        .orElseGet(() -> AbstractValue.ofType(parameterOf(start))),
-                    at.atStartup()));
+        .ifPresent(start ->
+            call(
+                start,
+                self,
+                TaskConfigs.of(task, at).orElseGet(() -> AbstractValue.ofType(parameterOf(start))),
+                at.atStartup()));
     PlugIns.implementation(task.type(), "open", 1, "Collection")
         .ifPresent(open -> prepare(open, self, at));
     ChangingFields.forget(at.state());
@@ -137,19 +133,18 @@ final class SinkTasks {
   private void commit(MethodSymbol flush, AbstractValue self, Execution at) {
     AbstractValue offsets = call(flush, self, AbstractValue.ofType(parameterOf(flush)), at);
     LastOffsets.in(offsets, at.state(), flush.declaration().nameSite(), at.frame())
-        .forEach(
-            fault -> {
-              facts.see(fault);
-              facts
-                  .flows()
-                  .running()
-                  .orElseThrow()
-                  .leavesOpen(
-                      fault.site(),
-                      "The task commits the offset of its last record, which is then delivered again.",
-                      "Return that offset plus one.",
-                      "offset-not-incremented");
-            });
+        .forEach(fault -> {
+          facts.see(fault);
+          facts
+              .flows()
+              .running()
+              .orElseThrow()
+              .leavesOpen(
+                  fault.site(),
+                  "The task commits the offset of its last record, which is then delivered again.",
+                  "Return that offset plus one.",
+                  "offset-not-incremented");
+        });
   }
 
   private static void prepare(MethodSymbol method, AbstractValue self, Execution at) {

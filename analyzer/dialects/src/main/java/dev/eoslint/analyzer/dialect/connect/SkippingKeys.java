@@ -202,10 +202,9 @@ final class SkippingKeys {
     List<Row> own = ROWS.stream().filter(row -> row.connectors().test(connector)).toList();
     return (own.isEmpty() ? CONVENTIONS : own)
         .stream()
-            .flatMap(
-                row ->
-                    properties.matching(row.key()).stream()
-                        .flatMap(setting -> row.in(properties, setting).stream()));
+            .flatMap(row ->
+                properties.matching(row.key()).stream()
+                    .flatMap(setting -> row.in(properties, setting).stream()));
   }
 
   /** Matches the class and both of its aliases. */

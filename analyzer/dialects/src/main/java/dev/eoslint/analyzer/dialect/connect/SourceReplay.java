@@ -27,22 +27,20 @@ final class SourceReplay {
         properties
             .when(DROP_SLOT, "true")
             .filter(any -> connector.is("PostgresConnector"))
-            .map(
-                drop ->
-                    Grounds.broken(
-                        Grounds.Harm.LOSS,
-                        drop.site(),
-                        "With %s, a stop drops the replication slot, and the changes until the next start are lost."
-                            .formatted(DROP_SLOT)))
+            .map(drop ->
+                Grounds.broken(
+                    Grounds.Harm.LOSS,
+                    drop.site(),
+                    "With %s, a stop drops the replication slot, and the changes until the next start are lost."
+                        .formatted(DROP_SLOT)))
             .orElse(assumed);
     Stream<Grounds> snapshots =
         properties.when("snapshot.mode", "always").stream()
-            .map(
-                mode ->
-                    Grounds.broken(
-                        Grounds.Harm.DUPLICATE,
-                        mode.site(),
-                        "With snapshot.mode always, each start writes all rows again."));
+            .map(mode ->
+                Grounds.broken(
+                    Grounds.Harm.DUPLICATE,
+                    mode.site(),
+                    "With snapshot.mode always, each start writes all rows again."));
     return Grounds.all(Stream.concat(Stream.of(position), snapshots));
   }
 }

@@ -28,31 +28,27 @@ final class SourceTasks {
       return;
     }
     PlugIns.implementation(task.type(), "start", 1, "Map")
-        .ifPresent(
-            start -> {
-              facts.startExecution(Optional.empty());
-              interpreter.runGuarded(
-                  start,
-                  () ->
-                      start(
-                          task,
-                          start,
-                          Execution.start(task.type(), interpreter.engine()).atStartup()));
-            });
+        .ifPresent(start -> {
+          facts.startExecution(Optional.empty());
+          interpreter.runGuarded(
+              start,
+              () ->
+                  start(
+                      task, start, Execution.start(task.type(), interpreter.engine()).atStartup()));
+        });
   }
 
   private static void start(PlugIns.Task task, MethodSymbol start, Execution at) {
     TaskConfigs.of(task, at)
-        .ifPresent(
-            settings ->
-                at.engine()
-                    .invoke(
-                        start,
-                        at.engine().singleton(task.type(), at.state()),
-                        List.of(settings),
-                        at.state(),
-                        at.frame(),
-                        start.declaration().nameSite()));
+        .ifPresent(settings ->
+            at.engine()
+                .invoke(
+                    start,
+                    at.engine().singleton(task.type(), at.state()),
+                    List.of(settings),
+                    at.state(),
+                    at.frame(),
+                    start.declaration().nameSite()));
   }
 
   static void report(PlugIns.Task task, FactCollector facts) {

@@ -56,10 +56,9 @@ final class TaskConfigs {
   /** Each path may return another list. With null, no task starts. */
   private static boolean areKnown(AbstractValue lists, State state) {
     return lists.alternatives().stream()
-        .allMatch(
-            list ->
-                list instanceof AbstractValue.Null
-                    || state.object(list, HeapObject.Sequence.class).isPresent());
+        .allMatch(list ->
+            list instanceof AbstractValue.Null
+                || state.object(list, HeapObject.Sequence.class).isPresent());
   }
 
   /** Keeps the entries that all tasks have, and that owe nothing to the connector's settings. */

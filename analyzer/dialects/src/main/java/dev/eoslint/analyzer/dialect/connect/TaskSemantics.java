@@ -93,15 +93,14 @@ final class TaskSemantics implements LibrarySemantics {
   private static void flush(Invocation call) {
     call.receiverAs(Instance.class)
         .flatMap(task -> PlugIns.implementation(task.type(), "flush", 1, "Map"))
-        .ifPresent(
-            flush ->
-                call.engine()
-                    .invoke(
-                        flush,
-                        call.receiver().orElseThrow(),
-                        call.arguments(),
-                        call.state(),
-                        call.frame(),
-                        call.site()));
+        .ifPresent(flush ->
+            call.engine()
+                .invoke(
+                    flush,
+                    call.receiver().orElseThrow(),
+                    call.arguments(),
+                    call.state(),
+                    call.frame(),
+                    call.site()));
   }
 }

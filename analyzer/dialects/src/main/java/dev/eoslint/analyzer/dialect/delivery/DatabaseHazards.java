@@ -24,10 +24,9 @@ record DatabaseHazards(Trace trace, Producers producers) {
             .steps(TracedStep::isSend)
             .filter(send -> !send.frame().handlesException())
             .filter(send -> send.transactions().inside(TransactionBoundary.Kind.UNKNOWN).isEmpty())
-            .filter(
-                send ->
-                    !(trace.delivery().isEmpty() && Relays.isRelay(send))
-                        && !marksAfterConfirmation(send))
+            .filter(send ->
+                !(trace.delivery().isEmpty() && Relays.isRelay(send))
+                    && !marksAfterConfirmation(send))
             .flatMap(send -> ofOperation(send).stream());
     return Stream.of(
             ofSends, new RelayHazards(trace).find(), writes().flatMap(this::withoutDatabaseManager))
@@ -43,10 +42,9 @@ record DatabaseHazards(Trace trace, Producers producers) {
     return trace.delivery().isEmpty()
         && trace.has(Operation.Basic.DATABASE_WRITE)
         && writes()
-            .allMatch(
-                write ->
-                    !Collections.disjoint(write.queries(), send.queries())
-                        && waitsFor(send).anyMatch(write::follows));
+            .allMatch(write ->
+                !Collections.disjoint(write.queries(), send.queries())
+                    && waitsFor(send).anyMatch(write::follows));
   }
 
   /** Without a framework, a connection may be committed by hand at any later time. */
@@ -73,20 +71,15 @@ record DatabaseHazards(Trace trace, Producers producers) {
       return Optional.empty();
     }
     return shared
-        .filter(
-            write ->
-                producers.isTransactional(send)
-                    && send.transactions().kafka().isEmpty()
-                    && send.task().isEmpty())
-        .or(
-            () ->
-                writes()
-                    .filter(write -> send.follows(write) && commitsBefore(write, send))
-                    .findFirst())
+        .filter(write ->
+            producers.isTransactional(send)
+                && send.transactions().kafka().isEmpty()
+                && send.task().isEmpty())
+        .or(() ->
+            writes().filter(write -> send.follows(write) && commitsBefore(write, send)).findFirst())
         .map(write -> split(send, write, SplitWrite.Order.DATABASE_FIRST))
-        .or(
-            () ->
-                trace.afterCommit(send.frame()).map(callback -> afterUnseenWrite(send, callback)));
+        .or(() ->
+            trace.afterCommit(send.frame()).map(callback -> afterUnseenWrite(send, callback)));
   }
 
   /** A callback for a commit shows that there is a change, even if a library has made it. */
@@ -111,10 +104,9 @@ record DatabaseHazards(Trace trace, Producers producers) {
     return trace
         .steps(Operation.Basic.WAIT)
         .filter(wait -> wait.follows(send))
-        .filter(
-            wait ->
-                wait.sources().contains(send.id())
-                    || !trace.has(other -> other.isSend() && wait.sources().contains(other.id())));
+        .filter(wait ->
+            wait.sources().contains(send.id())
+                || !trace.has(other -> other.isSend() && wait.sources().contains(other.id())));
   }
 
   /** Returns whether nothing waits for {@code send} and no callback does more than log. */
@@ -129,10 +121,8 @@ record DatabaseHazards(Trace trace, Producers producers) {
     return write
         .transactions()
         .database()
-        .filter(
-            open ->
-                send.transactions().database().equals(Optional.of(open))
-                    || startsInside(send, open));
+        .filter(open ->
+            send.transactions().database().equals(Optional.of(open)) || startsInside(send, open));
   }
 
   /** A task that starts inside a transaction races with its commit. */
@@ -165,9 +155,8 @@ record DatabaseHazards(Trace trace, Producers producers) {
 
   private Stream<DeliveryHazard> withoutDatabaseManager(TracedStep write) {
     return trace.kafkaByDefault(write).stream()
-        .map(
-            lookup ->
-                new DeliveryHazard.UnnamedManager(
-                    lookup.site(), Optional.of(write.site()), Optional.of(lookup)));
+        .map(lookup ->
+            new DeliveryHazard.UnnamedManager(
+                lookup.site(), Optional.of(write.site()), Optional.of(lookup)));
   }
 }

@@ -49,11 +49,10 @@ public final class InertCode {
       return exit.value().map(Expression::isNull).orElse(true) || returnsAcknowledgment(exit);
     } else if (code instanceof Statement.LocalVariables locals) {
       return locals.variables().stream()
-          .allMatch(
-              local ->
-                  LOGGED_VALUES.contains(local.type().simpleName())
-                      || isArithmetic(local)
-                      || readsSendResult(local));
+          .allMatch(local ->
+              LOGGED_VALUES.contains(local.type().simpleName())
+                  || isArithmetic(local)
+                  || readsSendResult(local));
     } else if (code instanceof Statement.ExpressionStatement statement) {
       return statement.expression() instanceof Expression.Call call
           ? isInertCall(call)

@@ -18,17 +18,15 @@ public final class Ports {
     return call
             .type()
             .flatMap(JavaType::symbol)
-            .filter(
-                type ->
-                    type.isInterface()
-                        && type.declaration().annotations().isEmpty()
-                        && type.superTypes().isEmpty())
+            .filter(type ->
+                type.isInterface()
+                    && type.declaration().annotations().isEmpty()
+                    && type.superTypes().isEmpty())
             .stream()
             .flatMap(type -> type.methods(call.method(), call.arguments().size()).stream())
             .map(MethodSymbol::declaration)
-            .anyMatch(
-                method ->
-                    method.annotations().isEmpty() && method.returnType().name().equals("void"))
+            .anyMatch(method ->
+                method.annotations().isEmpty() && method.returnType().name().equals("void"))
         && !Reporting.isReport(call.method())
         && !Sources.ofAll(call.arguments(), call.state()).isEmpty();
   }

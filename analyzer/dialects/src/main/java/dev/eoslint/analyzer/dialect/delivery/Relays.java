@@ -19,13 +19,11 @@ public final class Relays {
         frame.iterations().stream()
             .anyMatch(loop -> !Collections.disjoint(loop.sources(), send.queries()));
     return frame.entered().stream()
-        .filter(
-            method ->
-                method.declaration().parameters().isEmpty() && Handlers.threads(method).isEmpty())
-        .anyMatch(
-            job ->
-                overRows
-                    || (Handlers.isOne(job)
-                        && (!send.queries().isEmpty() || !frame.loops().isEmpty())));
+        .filter(method ->
+            method.declaration().parameters().isEmpty() && Handlers.threads(method).isEmpty())
+        .anyMatch(job ->
+            overRows
+                || (Handlers.isOne(job)
+                    && (!send.queries().isEmpty() || !frame.loops().isEmpty())));
   }
 }

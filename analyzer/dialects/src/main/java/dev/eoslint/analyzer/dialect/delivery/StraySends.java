@@ -25,9 +25,8 @@ record StraySends(Trace trace, Producers producers) {
   Stream<DeliveryHazard> find() {
     return trace
         .steps(Producers::isManaged)
-        .flatMap(
-            send ->
-                (send.transactions().kafka().isEmpty() ? outside(send) : inside(send)).stream());
+        .flatMap(send ->
+            (send.transactions().kafka().isEmpty() ? outside(send) : inside(send)).stream());
   }
 
   private Optional<DeliveryHazard> inside(TracedStep send) {
@@ -104,12 +103,11 @@ record StraySends(Trace trace, Producers producers) {
         Nesting.between(outer.begin(), outer.path(), inner.begin(), inner.path(), send.frame());
     return nesting.repeats()
         || nesting.statements().anyMatch(StraySends::continues)
-        || trace.has(
-            step ->
-                isCommittedWithIt(step)
-                    && step.transactions().kafka().contains(outer)
-                    && !step.transactions().kafka().contains(inner)
-                    && send.follows(step));
+        || trace.has(step ->
+            isCommittedWithIt(step)
+                && step.transactions().kafka().contains(outer)
+                && !step.transactions().kafka().contains(inner)
+                && send.follows(step));
   }
 
   /** A chained manager also commits the database. */
@@ -123,9 +121,8 @@ record StraySends(Trace trace, Producers producers) {
         && block.statements().stream()
             .dropWhile(statement -> !statement.site().contains(level.call()))
             .skip(1)
-            .anyMatch(
-                statement ->
-                    !returnsValue(statement) && !InertCode.is(statement, level.method().owner()));
+            .anyMatch(statement ->
+                !returnsValue(statement) && !InertCode.is(statement, level.method().owner()));
   }
 
   private static boolean returnsValue(Statement statement) {

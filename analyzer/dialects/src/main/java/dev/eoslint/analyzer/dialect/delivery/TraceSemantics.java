@@ -116,10 +116,9 @@ record TraceSemantics(FactCollector facts) implements CallObserver {
 
   private static boolean onlyLogs(TypeSymbol callback) {
     return callback.lineage().stream()
-        .allMatch(
-            type ->
-                type.declaration().methods().stream()
-                    .filter(method -> !method.isConstructor() && !method.isStatic())
-                    .allMatch(method -> InertCode.isInertMethod(method, type)));
+        .allMatch(type ->
+            type.declaration().methods().stream()
+                .filter(method -> !method.isConstructor() && !method.isStatic())
+                .allMatch(method -> InertCode.isInertMethod(method, type)));
   }
 }

@@ -37,10 +37,9 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
   static Optional<AbstractValue> serialized(
       AbstractValue object, AbstractValue text, Invocation call) {
     return BodyKey.in(object, name -> RequestKeys.isField(name, call), call.state())
-        .map(
-            key ->
-                text.withSources(
-                    Label.BODY_KEY.at(call.site(), key.name(), key.value(), call.state())));
+        .map(key ->
+            text.withSources(
+                Label.BODY_KEY.at(call.site(), key.name(), key.value(), call.state())));
   }
 
   @Override
@@ -56,11 +55,10 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
     }
     Optional<String> field =
         call.receiver()
-            .filter(
-                any ->
-                    call.frame().isWatched()
-                        || !result.sources().isEmpty()
-                        || KafkaTransactions.surround(call))
+            .filter(any ->
+                call.frame().isWatched()
+                    || !result.sources().isEmpty()
+                    || KafkaTransactions.surround(call))
             .flatMap(any -> fieldSetBy(call))
             .filter(name -> RequestKeys.isField(name, call));
     if (field.isEmpty()) {
@@ -79,13 +77,12 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
     String name = holder.simpleName().orElse("");
     state
         .variable(name)
-        .ifPresent(
-            body -> {
-              if (Syntax.typed(holder, call.frame()).isParameter()) {
-                key.setIn(body, state);
-              }
-              state.assign(name, key.on(body, call.site(), state));
-            });
+        .ifPresent(body -> {
+          if (Syntax.typed(holder, call.frame()).isParameter()) {
+            key.setIn(body, state);
+          }
+          state.assign(name, key.on(body, call.site(), state));
+        });
   }
 
   /** The answer to a request does not carry its key into the next one. */
@@ -98,10 +95,8 @@ record BodyKeys(EffectReporter reporter) implements CallObserver, FlowTracker {
     if (call.arguments().size() > 1) {
       return call.argumentOrOpaque(0)
           .text()
-          .filter(
-              any ->
-                  call.arguments().size() == 2
-                      && LibraryName.JSON_FIELD_SETTER.matches(call.method()));
+          .filter(any ->
+              call.arguments().size() == 2 && LibraryName.JSON_FIELD_SETTER.matches(call.method()));
     }
     String name = LibraryName.PROPERTY_OF_SETTER.partOf(call.method()).orElse(call.method());
     return Optional.of(Words.decapitalized(name)).filter(field -> !OperationName.of(field).asks());

@@ -81,13 +81,12 @@ final class CatalogueCall {
   private static boolean isAboutReceiver(CallRule rule) {
     return rule.steps().stream()
         .map(RowStep::kind)
-        .allMatch(
-            kind ->
-                kind != RowStep.Kind.NEW
-                    && kind != RowStep.Kind.COPY
-                    && (kind.isDescription()
-                        || kind == RowStep.Kind.WRITES_BODY
-                        || kind == RowStep.Kind.READS_ANSWER));
+        .allMatch(kind ->
+            kind != RowStep.Kind.NEW
+                && kind != RowStep.Kind.COPY
+                && (kind.isDescription()
+                    || kind == RowStep.Kind.WRITES_BODY
+                    || kind == RowStep.Kind.READS_ANSWER));
   }
 
   private void execute(RowStep step) {
@@ -142,13 +141,11 @@ final class CatalogueCall {
     Optional<AbstractValue> changing =
         ValueOrigins.ofContent(object, invocation.state())
             .generator()
-            .map(
-                generator ->
-                    Scalars.concatenation(
-                        List.of(
-                            AbstractValue.of(
-                                new Value.Random(generator, List.of(invocation.site()))),
-                            content)));
+            .map(generator ->
+                Scalars.concatenation(
+                    List.of(
+                        AbstractValue.of(new Value.Random(generator, List.of(invocation.site()))),
+                        content)));
     return BodyKeys.serialized(object, changing.orElse(content), invocation).or(() -> changing);
   }
 

@@ -109,10 +109,9 @@ final class CatalogueCalls implements LibrarySemantics {
         .filter(object -> isLazy(object.type()))
         .filter(publisher -> publisher.creation().equals(Optional.of(invocation.site())))
         .map(Draft::of)
-        .ifPresent(
-            draft ->
-                reporter.awaitsSubscriber(
-                    draft, () -> HttpRequests.describe(draft, invocation), invocation));
+        .ifPresent(draft ->
+            reporter.awaitsSubscriber(
+                draft, () -> HttpRequests.describe(draft, invocation), invocation));
     unsent =
         rule.get().steps().stream()
             .filter(step -> step.kind() == RowStep.Kind.SENDS_IF_DROPPED)
@@ -135,12 +134,11 @@ final class CatalogueCalls implements LibrarySemantics {
         choice.operands().isEmpty() ? call.arguments() : objects.arguments(choice);
     return choice.kind() == RowStep.Kind.IF_GIVEN
         || tested.stream()
-            .flatMap(
-                value ->
-                    (choice.kind() == RowStep.Kind.IF_TYPE
-                            ? simpleType(value, objects)
-                            : spelling(value.asValue()))
-                        .stream())
+            .flatMap(value ->
+                (choice.kind() == RowStep.Kind.IF_TYPE
+                        ? simpleType(value, objects)
+                        : spelling(value.asValue()))
+                    .stream())
             .anyMatch(choice::lists);
   }
 
@@ -186,10 +184,9 @@ final class CatalogueCalls implements LibrarySemantics {
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
     Optional<Unsent> dropped = unsent.filter(latest -> latest.invocation().site().equals(call));
     unsent = Optional.empty();
-    dropped.ifPresent(
-        request ->
-            new CatalogueCall(request.invocation(), request.receiver(), reporter, interceptors)
-                .execute(new CallRule(Set.of(), stepsInVersion(request.step()))));
+    dropped.ifPresent(request ->
+        new CatalogueCall(request.invocation(), request.receiver(), reporter, interceptors)
+            .execute(new CallRule(Set.of(), stepsInVersion(request.step()))));
   }
 
   private List<RowStep> stepsInVersion(RowStep sendsIfDropped) {

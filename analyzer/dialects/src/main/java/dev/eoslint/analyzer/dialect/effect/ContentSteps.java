@@ -26,9 +26,8 @@ record ContentSteps(CallObjects objects, Draft draft) {
       case GUARDS_ONLY_AT -> guardsOnlyAt(step.text());
       case HASHED ->
           first
-              .flatMap(
-                  content ->
-                      ValueOrigins.ofContent(content, objects.invocation().state()).generator())
+              .flatMap(content ->
+                  ValueOrigins.ofContent(content, objects.invocation().state()).generator())
               .ifPresent(any -> draft.mark(Draft.Mark.CHANGING_CONTENT));
       case FIELD -> new FieldUses(draft).select(first.flatMap(AbstractValue::text));
       case MATCHES -> uses(FieldUses.Use.MATCHED, step);
@@ -173,11 +172,10 @@ record ContentSteps(CallObjects objects, Draft draft) {
         draft
             .url()
             .map(AbstractValue::asValue)
-            .map(
-                url ->
-                    url instanceof Value.Composite composite
-                        ? composite.parts().get(composite.parts().size() - 1)
-                        : url)
+            .map(url ->
+                url instanceof Value.Composite composite
+                    ? composite.parts().get(composite.parts().size() - 1)
+                    : url)
             .flatMap(Value::text);
     if (draft.has(Draft.Mark.CHANGING_CONTENT)) {
       draft.dropCondition();

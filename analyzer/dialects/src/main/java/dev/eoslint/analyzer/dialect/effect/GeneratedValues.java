@@ -76,10 +76,9 @@ record GeneratedValues() implements CallObserver, FlowTracker {
       return result.withSources(call.argumentOrOpaque(0).sources());
     } else if (call.typeName().startsWith("java.util.concurrent.atomic.")) {
       return steppedField(call)
-          .map(
-              field ->
-                  Label.GENERATED.on(
-                      result, call.site(), field + "." + call.method() + "()", call.state()))
+          .map(field ->
+              Label.GENERATED.on(
+                  result, call.site(), field + "." + call.method() + "()", call.state()))
           .orElse(result);
     }
     return result.asValue() instanceof Value.Unknown && converts(call)
@@ -146,10 +145,9 @@ record GeneratedValues() implements CallObserver, FlowTracker {
   /** A hash or an encoding of a random value is as random. */
   private static boolean converts(Invocation call) {
     return call.receiverAttribute(PATTERN)
-        .map(
-            pattern ->
-                call.method().equals("format")
-                    && pattern.text().filter(text -> text.contains("ss")).isPresent())
+        .map(pattern ->
+            call.method().equals("format")
+                && pattern.text().filter(text -> text.contains("ss")).isPresent())
         .orElseGet(() -> LibraryName.CONVERSION.matches(EffectReporter.callOf(call)));
   }
 

@@ -70,10 +70,9 @@ final class GrpcStubs implements ThirdPartySemantics {
     Optional<TypeRules> rules = rules(type.get());
     return rules
         .flatMap(known -> known.rule(invocation.method(), invocation.arguments().size()))
-        .map(
-            rule ->
-                new CatalogueCall(invocation, rules.get().receiver(), reporter, interceptors)
-                    .execute(rule));
+        .map(rule ->
+            new CatalogueCall(invocation, rules.get().receiver(), reporter, interceptors)
+                .execute(rule));
   }
 
   private Optional<TypeRules> rules(JavaType type) {

@@ -42,13 +42,8 @@ final class ScratchFiles {
     return method
         .partsOf(Expression.Call.class)
         .filter(later -> later.expression().site().compareTo(call.site()) > 0)
-        .filter(
-            later ->
-                later
-                    .expression()
-                    .methodName()
-                    .filter(LibraryName.FILE_DELETION::matches)
-                    .isPresent())
+        .filter(later ->
+            later.expression().methodName().filter(LibraryName.FILE_DELETION::matches).isPresent())
         .flatMap(later -> Stream.concat(later.receiver().stream(), later.arguments()))
         .flatMap(file -> localOf(file).stream())
         .anyMatch(written::contains);

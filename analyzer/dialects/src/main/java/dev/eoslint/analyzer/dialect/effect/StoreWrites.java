@@ -57,10 +57,9 @@ record StoreWrites(Invocation call, Draft draft) {
     Optional<ValueOrigins> id =
         stored
             .identity()
-            .map(
-                value ->
-                    GeneratedId.inKey(
-                        ValueOrigins.of(value, call.state()), value.sources(), "", call.state()));
+            .map(value ->
+                GeneratedId.inKey(
+                    ValueOrigins.of(value, call.state()), value.sources(), "", call.state()));
     if ((object.isEmpty() || stored.isPartlyUnseen())
         && id.filter(ValueOrigins::changesOnRetry).isEmpty()) {
       return WriteDescription.unknown(
@@ -90,18 +89,16 @@ record StoreWrites(Invocation call, Draft draft) {
   /** Returns whether a loop takes elements while there are any, and so leaves none for a retry. */
   boolean drains() {
     return CallStack.around(call.site(), call.frame()).stream()
-        .anyMatch(
-            level ->
-                level.call().equals(call.site())
-                    && level.statement() instanceof Statement.Loop loop
-                    && loop.condition().stream()
-                        .flatMap(test -> Syntax.partsOf(test).stream())
-                        .anyMatch(
-                            part ->
-                                part.site().equals(call.site())
-                                    || (loop.initialisers().isEmpty()
-                                        && part instanceof Expression.Call asked
-                                        && LibraryName.PRESENCE_TEST.matches(asked.name()))));
+        .anyMatch(level ->
+            level.call().equals(call.site())
+                && level.statement() instanceof Statement.Loop loop
+                && loop.condition().stream()
+                    .flatMap(test -> Syntax.partsOf(test).stream())
+                    .anyMatch(part ->
+                        part.site().equals(call.site())
+                            || (loop.initialisers().isEmpty()
+                                && part instanceof Expression.Call asked
+                                && LibraryName.PRESENCE_TEST.matches(asked.name()))));
   }
 
   /** Describes a write that replaces what is there under the same keys. */

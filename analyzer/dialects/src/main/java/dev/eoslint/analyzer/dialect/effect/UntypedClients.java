@@ -142,11 +142,10 @@ final class UntypedClients {
     return call.frame().type().project().mentions("org.jooq.", ".tables.", ".Tables")
         && (call.method().equals("insertInto")
             || Syntax.receiverAt(call.site(), call.frame())
-                .flatMap(
-                    code ->
-                        code instanceof Expression.Call getter
-                            ? Optional.of(getter.name())
-                            : code.variableName())
+                .flatMap(code ->
+                    code instanceof Expression.Call getter
+                        ? Optional.of(getter.name())
+                        : code.variableName())
                 .filter(LibraryName.JOOQ_CONTEXT::matches)
                 .isPresent());
   }

@@ -44,13 +44,12 @@ record UpdateExpressions(Draft draft) {
     ASSIGNMENT
         .matcher(text)
         .results()
-        .forEach(
-            set ->
-                note(
-                    set.group(1),
-                    set.group(2) == null ? Use.COUNTED : Use.SET,
-                    "",
-                    Objects.requireNonNullElse(set.group(2), "")));
+        .forEach(set ->
+            note(
+                set.group(1),
+                set.group(2) == null ? Use.COUNTED : Use.SET,
+                "",
+                Objects.requireNonNullElse(set.group(2), "")));
     ADDITION.matcher(text).results().forEach(add -> note(add.group(1), Use.COUNTED, "", ""));
     if (LibraryName.CYPHER_CREATE.matches(text)) {
       draft.accumulates("a retry creates a second node");

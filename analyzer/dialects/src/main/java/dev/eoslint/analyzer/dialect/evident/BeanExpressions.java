@@ -32,19 +32,17 @@ final class BeanExpressions {
     return project.sources().file(entry.file()).stream()
         .filter(file -> file.kind() == FileKind.JAVA)
         .flatMap(file -> project.typesIn(file).stream())
-        .flatMap(
-            type ->
-                type.declaredMethods()
-                    .flatMap(MethodSymbol::annotationsWithOwner)
-                    .filter(annotation -> annotation.site().equals(entry))
-                    .limit(1)
-                    .flatMap(annotation -> ConstantTexts.in(annotation, type, "topics").stream())
-                    .map(MEMBER::matcher)
-                    .filter(Matcher::matches)
-                    .flatMap(
-                        use ->
-                            beansNamed(use.group(1), type)
-                                .flatMap(bean -> getter(use.group(2), bean, entry))));
+        .flatMap(type ->
+            type.declaredMethods()
+                .flatMap(MethodSymbol::annotationsWithOwner)
+                .filter(annotation -> annotation.site().equals(entry))
+                .limit(1)
+                .flatMap(annotation -> ConstantTexts.in(annotation, type, "topics").stream())
+                .map(MEMBER::matcher)
+                .filter(Matcher::matches)
+                .flatMap(use ->
+                    beansNamed(use.group(1), type)
+                        .flatMap(bean -> getter(use.group(2), bean, entry))));
   }
 
   private static Stream<TypeSymbol> beansNamed(String name, TypeSymbol listener) {
@@ -59,9 +57,8 @@ final class BeanExpressions {
     return Stream.of(BeanProperties.getterOf(member), member)
         .filter(name -> !bean.methods(name, 0).isEmpty())
         .limit(1)
-        .map(
-            name ->
-                new TypedExpression(
-                    new Expression.Call(site, Optional.empty(), name, List.of()), bean));
+        .map(name ->
+            new TypedExpression(
+                new Expression.Call(site, Optional.empty(), name, List.of()), bean));
   }
 }

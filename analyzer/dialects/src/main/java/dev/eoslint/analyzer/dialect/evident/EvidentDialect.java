@@ -67,11 +67,10 @@ public final class EvidentDialect implements Dialect {
       List<Span> spans = new Spans(module.project(), helpers).find();
       spans.forEach(span -> runs.add(new SpanRun(span, facts, this::isBegunElsewhere)));
       runs.forEach(run -> onStart(run.span().opener(), run::starts));
-      runs.forEach(
-          run ->
-              run.span()
-                  .statements()
-                  .forEach(each -> scopes.merge(each.site(), run::around, StatementScope::or)));
+      runs.forEach(run ->
+          run.span()
+              .statements()
+              .forEach(each -> scopes.merge(each.site(), run::around, StatementScope::or)));
       spans.forEach(span -> UnrunFunction.around(span).ifPresent(functions::add));
       functions.forEach(
           function -> function.watch((site, action) -> onStart(site, state -> action.run())));
@@ -133,11 +132,10 @@ public final class EvidentDialect implements Dialect {
           runs.stream()
               .map(run -> run.span().method())
               .distinct()
-              .filter(
-                  method ->
-                      !interpreter.enteredMethods().contains(method)
-                          && isOwn.test(method)
-                          && !method.declaration().isPrivateHelper())
+              .filter(method ->
+                  !interpreter.enteredMethods().contains(method)
+                      && isOwn.test(method)
+                      && !method.declaration().isPrivateHelper())
               .toList(),
           () -> facts.startExecution(Optional.empty()));
       functions.forEach(function -> function.runIfMissed(interpreter, facts));
@@ -159,15 +157,14 @@ public final class EvidentDialect implements Dialect {
         }
         run.consumers().stream()
             .filter(consumer -> !inPipelines.contains(consumer.creation()))
-            .forEach(
-                consumer ->
-                    facts.see(
-                        AssumedPipeline.class,
-                        model ->
-                            new AssumedPipeline(
-                                model.consumer(consumer),
-                                span.call().site(),
-                                /* mayBeUnused= */ false)));
+            .forEach(consumer ->
+                facts.see(
+                    AssumedPipeline.class,
+                    model ->
+                        new AssumedPipeline(
+                            model.consumer(consumer),
+                            span.call().site(),
+                            /* mayBeUnused= */ false)));
       }
     }
 

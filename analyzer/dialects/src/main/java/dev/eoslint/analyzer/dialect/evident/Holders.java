@@ -70,8 +70,7 @@ record Holders(Function<TypedExpression, Value> values, BooleanSupplier takeStep
     return Stream.concat(Stream.of(type.fields()), type.methods().stream().map(Method::parameters))
         .filter(group -> group.contains(own))
         .flatMap(List::stream)
-        .anyMatch(
-            other ->
-                !other.name().equals(own.name()) && other.type().name().equals(own.type().name()));
+        .anyMatch(other ->
+            !other.name().equals(own.name()) && other.type().name().equals(own.type().name()));
   }
 }

@@ -29,10 +29,8 @@ record ProducerSyntax(TypeSymbol type) {
   boolean ends(Expression.Call call) {
     return ENDS.contains(call.name())
         || call.arguments().stream()
-            .anyMatch(
-                each ->
-                    each instanceof Expression.MethodReference passed
-                        && ENDS.contains(passed.name()))
+            .anyMatch(each ->
+                each instanceof Expression.MethodReference passed && ENDS.contains(passed.name()))
         || (call.name().equals("close") && isOnProducer(call));
   }
 
@@ -58,20 +56,16 @@ record ProducerSyntax(TypeSymbol type) {
     }
     Variable operations = callback.parameters().get(0);
     return Optional.of(callback.body())
-        .filter(
-            body ->
-                typesOfReceiver(call)
-                        .anyMatch(each -> each.name().startsWith("org.springframework.kafka."))
-                    || TreeWalk.find(Expression.Call.class, body)
-                        .anyMatch(
-                            inner ->
-                                inner.name().equals(SEND)
-                                    && inner
-                                        .scope()
-                                        .filter(
-                                            scope ->
-                                                new TypedExpression(scope, type).names(operations))
-                                        .isPresent()));
+        .filter(body ->
+            typesOfReceiver(call)
+                    .anyMatch(each -> each.name().startsWith("org.springframework.kafka."))
+                || TreeWalk.find(Expression.Call.class, body)
+                    .anyMatch(inner ->
+                        inner.name().equals(SEND)
+                            && inner
+                                .scope()
+                                .filter(scope -> new TypedExpression(scope, type).names(operations))
+                                .isPresent()));
   }
 
   /** A database session has {@code beginTransaction()} too, but takes no records or offsets. */
@@ -81,19 +75,17 @@ record ProducerSyntax(TypeSymbol type) {
         || (receiver.isPresent()
             && new TypedExpression(call, type).likelyCallee().isEmpty()
             && type.find(Expression.Call.class)
-                .anyMatch(
-                    other ->
-                        other.scope().flatMap(ProducerSyntax::spelling).equals(receiver)
-                            && isOnlyOfKafka(other)));
+                .anyMatch(other ->
+                    other.scope().flatMap(ProducerSyntax::spelling).equals(receiver)
+                        && isOnlyOfKafka(other)));
   }
 
   private Stream<JavaType> typesOfReceiver(Expression.Call call) {
     return call.scope().flatMap(scope -> new TypedExpression(scope, type).likelyType()).stream()
-        .flatMap(
-            declared ->
-                Stream.concat(
-                    Stream.of(declared),
-                    declared.symbol().stream().flatMap(TypeSymbol::allSuperTypes)));
+        .flatMap(declared ->
+            Stream.concat(
+                Stream.of(declared),
+                declared.symbol().stream().flatMap(TypeSymbol::allSuperTypes)));
   }
 
   private boolean isOnlyOfKafka(Expression.Call call) {

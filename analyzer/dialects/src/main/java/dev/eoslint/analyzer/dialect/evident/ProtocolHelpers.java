@@ -50,13 +50,11 @@ final class ProtocolHelpers {
     methods.stream()
         .filter(
             method -> callsOf(method).allMatch(call -> beginBehind(call, method.owner()).isEmpty()))
-        .forEach(
-            method ->
-                callsOf(method)
-                    .filter(new ProducerSyntax(method.owner())::sends)
-                    .findFirst()
-                    .ifPresent(
-                        send -> senders.put(method, new ProducerStep(send, method.owner()))));
+        .forEach(method ->
+            callsOf(method)
+                .filter(new ProducerSyntax(method.owner())::sends)
+                .findFirst()
+                .ifPresent(send -> senders.put(method, new ProducerStep(send, method.owner()))));
   }
 
   /** Returns whether the method of a span returns with its transaction open. */
@@ -100,13 +98,12 @@ final class ProtocolHelpers {
     }
     TypedExpression typed = new TypedExpression(call, in);
     return helpers.entrySet().stream()
-        .filter(
-            each ->
-                typed.mayCall(each.getKey())
-                    && typed
-                        .likelyCallee()
-                        .filter(callee -> each.getKey().owner().lineage().contains(callee.owner()))
-                        .isPresent())
+        .filter(each ->
+            typed.mayCall(each.getKey())
+                && typed
+                    .likelyCallee()
+                    .filter(callee -> each.getKey().owner().lineage().contains(callee.owner()))
+                    .isPresent())
         .map(Map.Entry::getValue)
         .findFirst();
   }

@@ -35,18 +35,14 @@ record Span(
    */
   boolean onlyUsesTemplate() {
     return call.arguments().stream()
-        .anyMatch(
-            argument ->
-                argument instanceof Expression.Lambda callback
-                    && callback.parameters().size() == 1
-                    && TreeWalk.find(Expression.Call.class, callback.body())
-                        .allMatch(
-                            each ->
-                                each.scope()
-                                    .filter(
-                                        scope ->
-                                            method.part(scope).names(callback.parameters().get(0)))
-                                    .isPresent()));
+        .anyMatch(argument ->
+            argument instanceof Expression.Lambda callback
+                && callback.parameters().size() == 1
+                && TreeWalk.find(Expression.Call.class, callback.body())
+                    .allMatch(each ->
+                        each.scope()
+                            .filter(scope -> method.part(scope).names(callback.parameters().get(0)))
+                            .isPresent()));
   }
 
   Stream<Expression.Call> sends() {

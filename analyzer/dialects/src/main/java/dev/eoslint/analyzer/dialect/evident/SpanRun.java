@@ -79,14 +79,12 @@ final class SpanRun implements EvidentScope.Transaction {
     }
     lost = true;
     state.protocol().idsOf(ConsumerTypestate.Polled.class).stream()
-        .filter(
-            id ->
-                state.statuses(id, ConsumerTypestate.Polled.class).stream()
-                    .anyMatch(
-                        poll ->
-                            poll.detachments() == frame.detachments()
-                                && !poll.loops().isEmpty()
-                                && poll.watches(frame)))
+        .filter(id ->
+            state.statuses(id, ConsumerTypestate.Polled.class).stream()
+                .anyMatch(poll ->
+                    poll.detachments() == frame.detachments()
+                        && !poll.loops().isEmpty()
+                        && poll.watches(frame)))
         .forEach(id -> facts.client(id).ifPresent(consumers::add));
     return Optional.of(new EvidentScope(this, frame.path()));
   }
@@ -96,11 +94,9 @@ final class SpanRun implements EvidentScope.Transaction {
     return !followed.isEmpty()
         && followed.stream()
             .flatMap(id -> state.statuses(id).stream())
-            .noneMatch(
-                status ->
-                    status instanceof ProducerTypestate.Unseen
-                        || (status instanceof InTransaction
-                            && span.kind() == Span.Kind.AFTER_BEGIN));
+            .noneMatch(status ->
+                status instanceof ProducerTypestate.Unseen
+                    || (status instanceof InTransaction && span.kind() == Span.Kind.AFTER_BEGIN));
   }
 
   @Override

@@ -67,10 +67,9 @@ record Spans(JavaProject project, ProtocolHelpers helpers) {
     boolean mayBeInside =
         !helpers.leftOpen().isEmpty()
             && calls.stream()
-                .noneMatch(
-                    call ->
-                        NEVER_BESIDE_SEND.contains(call.name())
-                            || helpers.beginBehind(call, type).isPresent());
+                .noneMatch(call ->
+                    NEVER_BESIDE_SEND.contains(call.name())
+                        || helpers.beginBehind(call, type).isPresent());
     return Stream.of(
             in(
                 body,
@@ -95,14 +94,13 @@ record Spans(JavaProject project, ProtocolHelpers helpers) {
             call -> helpers.endBehind(call, type).isPresent())
         .entrySet()
         .stream()
-        .map(
-            region ->
-                new Span(
-                    send.isPresent() ? Span.Kind.BESIDE_SEND : kindOf(region.getKey(), type),
-                    region.getKey().call(),
-                    region.getKey().opener(),
-                    region.getValue(),
-                    method));
+        .map(region ->
+            new Span(
+                send.isPresent() ? Span.Kind.BESIDE_SEND : kindOf(region.getKey(), type),
+                region.getKey().call(),
+                region.getKey().opener(),
+                region.getValue(),
+                method));
   }
 
   private static Span.Kind kindOf(Regions.Start start, TypeSymbol in) {
@@ -114,15 +112,12 @@ record Spans(JavaProject project, ProtocolHelpers helpers) {
   private static Optional<Span> ofCallback(Expression.Call call, MethodSymbol method) {
     return new ProducerSyntax(method.owner())
         .callbackOf(call)
-        .map(
-            callback ->
-                new Span(
-                    Span.Kind.AFTER_BEGIN,
-                    call,
-                    callback.site(),
-                    callback instanceof Statement.Block block
-                        ? block.statements()
-                        : List.of(callback),
-                    method));
+        .map(callback ->
+            new Span(
+                Span.Kind.AFTER_BEGIN,
+                call,
+                callback.site(),
+                callback instanceof Statement.Block block ? block.statements() : List.of(callback),
+                method));
   }
 }

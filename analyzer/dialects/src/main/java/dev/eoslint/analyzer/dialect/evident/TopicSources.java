@@ -54,9 +54,8 @@ final class TopicSources implements LibrarySemantics {
     if (SUBSCRIBING.contains(call.method())) {
       call.receivers().stream()
           .flatMap(id -> module.facts().client(id).stream())
-          .forEach(
-              consumer ->
-                  uses.putIfAbsent(new Use(call.site(), consumer.creation()), call.frame()));
+          .forEach(consumer ->
+              uses.putIfAbsent(new Use(call.site(), consumer.creation()), call.frame()));
     } else if (KafkaClientSemantics.topicOf(call.argumentOrOpaque(0), call.state())
         .text()
         .isEmpty()) {
@@ -71,30 +70,26 @@ final class TopicSources implements LibrarySemantics {
         Stream.concat(
                 facts.plainSends().stream().map(Action.Send::site),
                 facts.consumers().stream()
-                    .filter(
-                        each ->
-                            !each.topics().isEmpty()
-                                && each.topics().stream()
-                                    .allMatch(topic -> topic.text().isPresent()))
+                    .filter(each ->
+                        !each.topics().isEmpty()
+                            && each.topics().stream().allMatch(topic -> topic.text().isPresent()))
                     .map(ClientFact::creation))
             .collect(Collectors.toSet());
-    uses.forEach(
-        (use, frame) -> {
-          if (!settled.contains(use.user())) {
-            Syntax.argumentsAt(use.call(), frame)
-                .limit(1)
-                .forEach(topic -> report(use.user(), new TypedExpression(topic, frame.type())));
-          }
-        });
+    uses.forEach((use, frame) -> {
+      if (!settled.contains(use.user())) {
+        Syntax.argumentsAt(use.call(), frame)
+            .limit(1)
+            .forEach(topic -> report(use.user(), new TypedExpression(topic, frame.type())));
+      }
+    });
     for (PipelineFact pipeline : facts.pipelines()) {
       pipeline
           .consumer()
           .map(ClientFact::creation)
           .filter(user -> !settled.contains(user))
-          .ifPresent(
-              user ->
-                  BeanExpressions.ofListenerAt(pipeline.entry(), module.project())
-                      .forEach(topic -> report(user, topic)));
+          .ifPresent(user ->
+              BeanExpressions.ofListenerAt(pipeline.entry(), module.project())
+                  .forEach(topic -> report(user, topic)));
     }
   }
 

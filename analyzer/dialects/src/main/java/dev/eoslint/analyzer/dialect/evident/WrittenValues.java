@@ -91,16 +91,14 @@ public final class WrittenValues {
     return code.local()
         .map(this::ofLocal)
         .or(() -> code.field().map(field -> ofField(field, code)))
-        .or(
-            () ->
-                ConstantTexts.of(expression, code.in())
-                    .map(text -> Value.known(text, expression.site())))
-        .or(
-            () ->
-                expression
-                    .lastName()
-                    .filter(name -> name.equals(name.toUpperCase(Locale.ROOT)))
-                    .map(name -> source(name, code)))
+        .or(() ->
+            ConstantTexts.of(expression, code.in())
+                .map(text -> Value.known(text, expression.site())))
+        .or(() ->
+            expression
+                .lastName()
+                .filter(name -> name.equals(name.toUpperCase(Locale.ROOT)))
+                .map(name -> source(name, code)))
         .orElseGet(Value::unknown);
   }
 
@@ -145,10 +143,8 @@ public final class WrittenValues {
             .owner()
             .declaration()
             .annotation("ConfigurationProperties")
-            .flatMap(
-                binding ->
-                    ConstantTexts.in(binding, field.owner(), "value", "prefix").stream()
-                        .findFirst());
+            .flatMap(binding ->
+                ConstantTexts.in(binding, field.owner(), "value", "prefix").stream().findFirst());
     if (Assignments.isSetFromOutside(field)) {
       return Value.unknown();
     } else if (prefix.isPresent() && !field.declaration().isStatic()) {
@@ -202,18 +198,14 @@ public final class WrittenValues {
     // The getters of a library's objects return data, such as the id of a table, unless they are
     // for a topic's name.
     return lookup(call, code)
-        .or(
-            () ->
-                receiver
-                    .filter(
-                        any ->
-                            Words.of(call.name()).stream()
-                                .anyMatch(word -> word.startsWith("topic")))
-                    .flatMap(TypedExpression::likelyType)
-                    .map(JavaType::name)
-                    .filter(
-                        type -> !type.startsWith("java.") && !type.startsWith("org.apache.kafka."))
-                    .map(type -> resultOf(holders.of(receiver.orElseThrow()) + type, call, code)))
+        .or(() ->
+            receiver
+                .filter(any ->
+                    Words.of(call.name()).stream().anyMatch(word -> word.startsWith("topic")))
+                .flatMap(TypedExpression::likelyType)
+                .map(JavaType::name)
+                .filter(type -> !type.startsWith("java.") && !type.startsWith("org.apache.kafka."))
+                .map(type -> resultOf(holders.of(receiver.orElseThrow()) + type, call, code)))
         .orElseGet(Value::unknown);
   }
 
@@ -222,17 +214,15 @@ public final class WrittenValues {
         .text()
         .map(text -> text.split("%[sd]", -1))
         .filter(pieces -> pieces.length == arguments.size() + 1)
-        .map(
-            pieces ->
-                Value.concatenation(
-                    IntStream.range(0, pieces.length)
-                        .boxed()
-                        .flatMap(
-                            index ->
-                                Stream.concat(
-                                    Stream.of(Value.known(pieces[index])),
-                                    arguments.stream().skip(index).limit(1).map(this::of)))
-                        .toList()))
+        .map(pieces ->
+            Value.concatenation(
+                IntStream.range(0, pieces.length)
+                    .boxed()
+                    .flatMap(index ->
+                        Stream.concat(
+                            Stream.of(Value.known(pieces[index])),
+                            arguments.stream().skip(index).limit(1).map(this::of)))
+                    .toList()))
         .orElseGet(Value::unknown);
   }
 
@@ -247,18 +237,16 @@ public final class WrittenValues {
     }
     return of(code.part(arguments.get(0)))
         .text()
-        .or(
-            () ->
-                arguments
-                    .get(0)
-                    .lastName()
-                    .filter("TRANSACTIONAL_ID_CONFIG"::equals)
-                    .map(any -> MainSetting.TRANSACTIONAL_ID.key()))
+        .or(() ->
+            arguments
+                .get(0)
+                .lastName()
+                .filter("TRANSACTIONAL_ID_CONFIG"::equals)
+                .map(any -> MainSetting.TRANSACTIONAL_ID.key()))
         .filter(key -> key.chars().anyMatch(Character::isLetter))
         .map(key -> option(key, call.site()))
-        .map(
-            value ->
-                arguments.size() == 2 ? withDefault(value, code.part(arguments.get(1))) : value);
+        .map(value ->
+            arguments.size() == 2 ? withDefault(value, code.part(arguments.get(1))) : value);
   }
 
   private Value option(String key, Site lookup) {

@@ -84,10 +84,9 @@ final class Checkpoints {
   boolean areExactlyOnce(JobGraph job) {
     return ConfigView.setting(job.configuration(), MODE)
         .map(mode -> says(mode, "EXACTLY_ONCE"))
-        .orElseGet(
-            () ->
-                job.configuration().complete()
-                    && inFiles(MODE).stream().allMatch(mode -> says(mode, "EXACTLY_ONCE")));
+        .orElseGet(() ->
+            job.configuration().complete()
+                && inFiles(MODE).stream().allMatch(mode -> says(mode, "EXACTLY_ONCE")));
   }
 
   private Optional<Setting> mode(JobGraph job) {
@@ -135,11 +134,10 @@ final class Checkpoints {
 
   private List<Setting> search(String key) {
     List<Setting> settings = new ArrayList<>();
-    files.forEach(
-        (file, text) -> {
-          List<Setting> flat = OptionText.written(key, text);
-          settings.addAll(flat.isEmpty() ? nested(key, file, text) : flat);
-        });
+    files.forEach((file, text) -> {
+      List<Setting> flat = OptionText.written(key, text);
+      settings.addAll(flat.isEmpty() ? nested(key, file, text) : flat);
+    });
     return settings;
   }
 

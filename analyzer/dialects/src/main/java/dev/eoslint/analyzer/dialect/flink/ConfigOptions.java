@@ -22,19 +22,16 @@ final class ConfigOptions {
     }
     return call.receiverAttribute(KEY)
         .filter(any -> call.isOn(FlinkTypes.OPTION))
-        .flatMap(
-            key ->
-                switch (call.method()) {
-                  case KEY -> Optional.of(key);
-                  case "defaultValue" ->
-                      call.argument(0)
-                          .<AbstractValue>map(
-                              value ->
-                                  call.newObject(
-                                      FlinkTypes.OPTION, Map.of(KEY, key, DEFAULT, value)))
-                          .or(() -> call.receiverAttribute(DEFAULT));
-                  default -> call.receiver();
-                });
+        .flatMap(key ->
+            switch (call.method()) {
+              case KEY -> Optional.of(key);
+              case "defaultValue" ->
+                  call.argument(0)
+                      .<AbstractValue>map(value ->
+                          call.newObject(FlinkTypes.OPTION, Map.of(KEY, key, DEFAULT, value)))
+                      .or(() -> call.receiverAttribute(DEFAULT));
+              default -> call.receiver();
+            });
   }
 
   /** Returns the key of {@code option}, which may be a key already. */
@@ -56,14 +53,10 @@ final class ConfigOptions {
             .map(AbstractValue::asValue);
     return keyOf(option, call)
         .text()
-        .flatMap(
-            key ->
-                configuration.setting(key).isEmpty()
-                    ? Optional.of(new Value.External(key, fallback, List.of(call.site())))
-                    : configuration
-                        .setting(key)
-                        .filter(set -> !set.conditional())
-                        .map(Setting::value))
+        .flatMap(key ->
+            configuration.setting(key).isEmpty()
+                ? Optional.of(new Value.External(key, fallback, List.of(call.site())))
+                : configuration.setting(key).filter(set -> !set.conditional()).map(Setting::value))
         .map(AbstractValue::of);
   }
 }

@@ -53,9 +53,8 @@ final class Connectors<T> {
     return state
         .object(value, LibraryObject.class)
         .filter(any -> properties.isPresent() && options.isPresent())
-        .map(
-            it ->
-                new Parts(it.creation().orElseThrow(), it.type(), properties.get(), options.get()));
+        .map(it ->
+            new Parts(it.creation().orElseThrow(), it.type(), properties.get(), options.get()));
   }
 
   AbstractValue builder(String type, Invocation call) {

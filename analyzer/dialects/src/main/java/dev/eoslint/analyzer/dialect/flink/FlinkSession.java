@@ -114,10 +114,9 @@ final class FlinkSession implements DialectSession, LibrarySemantics {
     return call.argument(0)
         .flatMap(AbstractValue::text)
         .filter(name -> GETTERS.contains(call.method()))
-        .map(
-            name ->
-                new Value.External(
-                    name, call.argument(1).map(AbstractValue::asValue), List.of(call.site())))
+        .map(name ->
+            new Value.External(
+                name, call.argument(1).map(AbstractValue::asValue), List.of(call.site())))
         .map(AbstractValue::of);
   }
 
@@ -155,12 +154,11 @@ final class FlinkSession implements DialectSession, LibrarySemantics {
             .map(sink -> new Node(sink.creation(), List.of(), new Node.Writes(sink, List.of())));
     return Stream.concat(readers, writers)
         .filter(node -> !attached.contains(node.site()))
-        .map(
-            node -> {
-              JobGraph job = new JobGraph(node.site(), Optional.empty(), new Catalog(version));
-              job.add(node);
-              return job;
-            })
+        .map(node -> {
+          JobGraph job = new JobGraph(node.site(), Optional.empty(), new Catalog(version));
+          job.add(node);
+          return job;
+        })
         .toList();
   }
 

@@ -50,11 +50,10 @@ final class JobFacts {
     List<CheckpointedJob.Sink> sinks = new ArrayList<>();
     for (Node node : job.nodes()) {
       node.as(Node.Writes.class)
-          .ifPresent(
-              writes -> {
-                addProducer(node, writes);
-                writes.sink().model(node.isEndless()).ifPresent(sinks::add);
-              });
+          .ifPresent(writes -> {
+            addProducer(node, writes);
+            writes.sink().model(node.isEndless()).ifPresent(sinks::add);
+          });
     }
     for (Node node : job.nodes()) {
       node.as(Node.Reads.class).ifPresent(reads -> addPipelines(node, reads));
@@ -70,10 +69,9 @@ final class JobFacts {
     Sink sink = writes.sink();
     ClientFact producer = sink.producer(job.program());
     job.twinOf(node)
-        .ifPresent(
-            twin ->
-                producer.setCopies(
-                    new Copies.Several(twin, "another sink of the job has the same prefix")));
+        .ifPresent(twin ->
+            producer.setCopies(
+                new Copies.Several(twin, "another sink of the job has the same prefix")));
     facts.addProducer(producer);
     flows.addOutput(node, sink, producer);
     if (sink.isTransactional()) {
@@ -143,21 +141,19 @@ final class JobFacts {
         .autoCommit()
         .filter(setting -> !setting.conditional())
         .filter(setting -> setting.value().text().filter("true"::equalsIgnoreCase).isPresent())
-        .flatMap(
-            setting ->
-                after.stream()
-                    .filter(Node::doesWork)
-                    .findFirst()
-                    .map(
-                        work ->
-                            EvidentHarms.handedOff(
-                                setting.site(),
-                                work.site(),
-                                Explanation.of(
-                                    "Flink source auto-commits what it has fetched, and the sources show no checkpoints.",
-                                    "A restart resumes from those offsets, and loses the records that were still in the job.",
-                                    "Enable checkpoints, as with %s, and remove %s."
-                                        .formatted(Checkpoints.INTERVAL, Source.AUTO_COMMIT)))));
+        .flatMap(setting ->
+            after.stream()
+                .filter(Node::doesWork)
+                .findFirst()
+                .map(work ->
+                    EvidentHarms.handedOff(
+                        setting.site(),
+                        work.site(),
+                        Explanation.of(
+                            "Flink source auto-commits what it has fetched, and the sources show no checkpoints.",
+                            "A restart resumes from those offsets, and loses the records that were still in the job.",
+                            "Enable checkpoints, as with %s, and remove %s."
+                                .formatted(Checkpoints.INTERVAL, Source.AUTO_COMMIT)))));
   }
 
   private static Stream<Action.Send> sends(Node node) {

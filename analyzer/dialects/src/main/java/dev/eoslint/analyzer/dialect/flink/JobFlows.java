@@ -59,22 +59,20 @@ final class JobFlows {
     reads
         .source()
         .skipsMalformed()
-        .ifPresent(
-            option ->
-                flow.state(
-                    Claim.Failure.SKIPPED,
-                    option.site(),
-                    "The table skips the records that it cannot parse."));
+        .ifPresent(option ->
+            flow.state(
+                Claim.Failure.SKIPPED,
+                option.site(),
+                "The table skips the records that it cannot parse."));
     after.stream()
         .filter(node -> node.as(Node.Unseen.class).isPresent())
-        .forEach(
-            unseen ->
-                flow.noteUnseenWork(
-                    Grounds.open(
-                        Grounds.Doubt.LOSS_AND_DUPLICATE,
-                        unseen.site(),
-                        "The records pass a sink or function that could not be traced to its code.",
-                        "Review what it does with a record that a restart replays.")));
+        .forEach(unseen ->
+            flow.noteUnseenWork(
+                Grounds.open(
+                    Grounds.Doubt.LOSS_AND_DUPLICATE,
+                    unseen.site(),
+                    "The records pass a sink or function that could not be traced to its code.",
+                    "Review what it does with a record that a restart replays.")));
   }
 
   void addOutput(Node writer, Sink sink, ClientFact producer) {
@@ -88,11 +86,10 @@ final class JobFlows {
             .orElse(Grounds.NONE);
     for (FlowFact flow : feeding.isEmpty() ? List.of(withoutKafkaSource(writer)) : feeding) {
       sink.topics()
-          .forEach(
-              topic ->
-                  flow.add(
-                      new FlowFact.Output(
-                          writer.site(), topic, Optional.of(producer), confirmation, grounds)));
+          .forEach(topic ->
+              flow.add(
+                  new FlowFact.Output(
+                      writer.site(), topic, Optional.of(producer), confirmation, grounds)));
     }
   }
 

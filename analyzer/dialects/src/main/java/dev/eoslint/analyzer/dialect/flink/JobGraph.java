@@ -59,10 +59,8 @@ final class JobGraph {
   boolean mayUseKafka() {
     return hasUnknownConnector
         || Node.upstreamOf(nodes).stream()
-            .anyMatch(
-                node ->
-                    node.as(Node.Reads.class).isPresent()
-                        || node.as(Node.Writes.class).isPresent());
+            .anyMatch(node ->
+                node.as(Node.Reads.class).isPresent() || node.as(Node.Writes.class).isPresent());
   }
 
   /** Says that the sink at {@code twin} has the same prefix as {@code sink}. */

@@ -72,13 +72,12 @@ final class OperatorCode {
   private List<Frame> framesIn(List<FlowFact> flows, Site site, Invocation operator) {
     flows.stream()
         .skip(MOST_FLOWS)
-        .forEach(
-            flow ->
-                flow.leavesOpen(
-                    site,
-                    "This operator has more than %d sources, and was followed only for the first."
-                        .formatted(MOST_FLOWS),
-                    "Review the operator yourself."));
+        .forEach(flow ->
+            flow.leavesOpen(
+                site,
+                "This operator has more than %d sources, and was followed only for the first."
+                    .formatted(MOST_FLOWS),
+                "Review the operator yourself."));
     return flows.isEmpty()
         ? List.of(onTaskManager(operator))
         : flows.stream()

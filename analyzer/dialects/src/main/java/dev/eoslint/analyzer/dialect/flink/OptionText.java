@@ -46,13 +46,12 @@ final class OptionText {
         .matcher(text.content())
         .results()
         .filter(match -> match.group(1) != null)
-        .map(
-            match -> {
-              Site site = text.site(match.start(), match.end());
-              Value value =
-                  match.group(2) == null ? Value.unknown(site) : Value.known(match.group(2), site);
-              return new Setting(key, value, site, key, false);
-            })
+        .map(match -> {
+          Site site = text.site(match.start(), match.end());
+          Value value =
+              match.group(2) == null ? Value.unknown(site) : Value.known(match.group(2), site);
+          return new Setting(key, value, site, key, false);
+        })
         .toList();
   }
 }

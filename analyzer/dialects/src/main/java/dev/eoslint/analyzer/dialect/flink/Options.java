@@ -99,13 +99,12 @@ record Options(int id, State state) {
   /** Returns the value of an option, or the elements if it is a collection. */
   List<Value> values(String key) {
     return Optional.ofNullable(content().entries().get(key)).map(ConfigMap.Entry::value).stream()
-        .flatMap(
-            value ->
-                state
-                    .object(value, Sequence.class)
-                    .map(Sequence::elements)
-                    .orElse(List.of(value))
-                    .stream())
+        .flatMap(value ->
+            state
+                .object(value, Sequence.class)
+                .map(Sequence::elements)
+                .orElse(List.of(value))
+                .stream())
         .map(AbstractValue::asValue)
         .toList();
   }

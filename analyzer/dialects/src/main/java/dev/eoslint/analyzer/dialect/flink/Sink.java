@@ -108,9 +108,8 @@ record Sink(
         .filter(setting -> !setting.conditional())
         .flatMap(setting -> setting.value().text())
         .map(text -> text.toUpperCase(Locale.ROOT).replace('-', '_'))
-        .flatMap(
-            name ->
-                Stream.of(Guarantee.values()).filter(each -> each.name().equals(name)).findAny());
+        .flatMap(name ->
+            Stream.of(Guarantee.values()).filter(each -> each.name().equals(name)).findAny());
   }
 
   boolean isTransactional() {
@@ -147,24 +146,23 @@ record Sink(
   /** Returns the sink as rules see it, if its guarantee is certain. */
   Optional<CheckpointedJob.Sink> model(boolean endless) {
     return guarantee()
-        .map(
-            guarantee ->
-                new CheckpointedJob.Sink(
-                    creation,
-                    config(),
-                    guarantee,
-                    option(GUARANTEE).map(Setting::site),
-                    prefix(),
-                    option(PREFIX)
-                        .or(() -> properties.lastSetting(TRANSACTIONAL_ID))
-                        .filter(setting -> !setting.conditional())
-                        .map(Setting::site),
-                    option(LOG_FAILURES_ONLY)
-                        .filter(setting -> !setting.conditional())
-                        .filter(setting -> setting.value().text().equals(Optional.of("true")))
-                        .map(Setting::site),
-                    endless,
-                    api.spelling));
+        .map(guarantee ->
+            new CheckpointedJob.Sink(
+                creation,
+                config(),
+                guarantee,
+                option(GUARANTEE).map(Setting::site),
+                prefix(),
+                option(PREFIX)
+                    .or(() -> properties.lastSetting(TRANSACTIONAL_ID))
+                    .filter(setting -> !setting.conditional())
+                    .map(Setting::site),
+                option(LOG_FAILURES_ONLY)
+                    .filter(setting -> !setting.conditional())
+                    .filter(setting -> setting.value().text().equals(Optional.of("true")))
+                    .map(Setting::site),
+                endless,
+                api.spelling));
   }
 
   /**

@@ -64,16 +64,13 @@ final class SinkBuilders {
           case "setTopic" -> call.argument(0);
           case "setTopicSelector" ->
               call.argument(0)
-                  .map(
-                      selector ->
-                          call.run(
-                              selector, List.of(AbstractValue.opaque()), Engine.Timing.IN_PLACE));
+                  .map(selector ->
+                      call.run(selector, List.of(AbstractValue.opaque()), Engine.Timing.IN_PLACE));
           default -> Optional.empty();
         };
-    topic.ifPresent(
-        name ->
-            Options.of(builder, TOPIC, call.state())
-                .ifPresent(options -> options.put(TOPIC, name, call.site())));
+    topic.ifPresent(name ->
+        Options.of(builder, TOPIC, call.state())
+            .ifPresent(options -> options.put(TOPIC, name, call.site())));
     return builder;
   }
 
@@ -139,12 +136,11 @@ final class SinkBuilders {
         call.site());
     call.argument(arguments.size() == 6 ? 4 : 3)
         .filter(semantic -> !isPartitioner(semantic))
-        .ifPresent(
-            semantic ->
-                options.put(
-                    Sink.GUARANTEE,
-                    semantic,
-                    semantic.asValue().innermostOrigin().orElseGet(call::site)));
+        .ifPresent(semantic ->
+            options.put(
+                Sink.GUARANTEE,
+                semantic,
+                semantic.asValue().innermostOrigin().orElseGet(call::site)));
     return sinks.noted(sinks.create(call.typeName(), properties, options, call), call);
   }
 

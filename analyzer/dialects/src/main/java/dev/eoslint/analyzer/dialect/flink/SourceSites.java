@@ -52,13 +52,12 @@ record SourceSites(SourceTree sources) {
     for (Site place : places) {
       Optional<Site> found =
           text(place)
-              .flatMap(
-                  text -> {
-                    Matcher match = matcher(pattern, place, text);
-                    return match.find()
-                        ? Optional.of(text.site(match.start(), match.end()))
-                        : Optional.empty();
-                  });
+              .flatMap(text -> {
+                Matcher match = matcher(pattern, place, text);
+                return match.find()
+                    ? Optional.of(text.site(match.start(), match.end()))
+                    : Optional.empty();
+              });
       if (found.isPresent()) {
         return found;
       }

@@ -38,18 +38,17 @@ record SqlScripts(ModuleContext module, SourceSites sites) {
     module
         .configurations()
         .ownFilesWith(List.of("'kafka'", "'upsert-kafka'", "execution.checkpointing"))
-        .forEach(
-            (file, text) -> {
-              if (file.kind() == FileKind.SQL) {
-                jobs.add(
-                    job(
-                        text,
-                        catalogs
-                            .computeIfAbsent(
-                                file.folder(), any -> new Catalog(ConnectorVersion.of(module)))
-                            .forNextScript()));
-              }
-            });
+        .forEach((file, text) -> {
+          if (file.kind() == FileKind.SQL) {
+            jobs.add(
+                job(
+                    text,
+                    catalogs
+                        .computeIfAbsent(
+                            file.folder(), any -> new Catalog(ConnectorVersion.of(module)))
+                        .forNextScript()));
+          }
+        });
     return jobs;
   }
 

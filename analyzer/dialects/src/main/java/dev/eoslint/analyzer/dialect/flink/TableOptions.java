@@ -119,10 +119,8 @@ record TableOptions(List<Setting> settings, boolean complete) {
   Sink sink(ConnectorVersion version) {
     Optional<Setting> semantic =
         get(SEMANTIC)
-            .map(
-                old ->
-                    new Setting(
-                        Sink.GUARANTEE, old.value(), old.site(), SEMANTIC, old.conditional()));
+            .map(old ->
+                new Setting(Sink.GUARANTEE, old.value(), old.site(), SEMANTIC, old.conditional()));
     return new Sink(
         creation(),
         semantic.isPresent() ? version.ofTableWithSemantic() : Sink.Api.TABLE,
@@ -140,11 +138,8 @@ record TableOptions(List<Setting> settings, boolean complete) {
 
   private List<Value> topics() {
     return text("topic")
-        .map(
-            names ->
-                Stream.of(names.split(";"))
-                    .map(name -> Value.known(name.strip(), creation()))
-                    .toList())
+        .map(names ->
+            Stream.of(names.split(";")).map(name -> Value.known(name.strip(), creation())).toList())
         .orElseGet(() -> get("topic").map(Setting::value).stream().toList());
   }
 
@@ -153,14 +148,13 @@ record TableOptions(List<Setting> settings, boolean complete) {
         role,
         settings.stream()
             .filter(option -> option.key().startsWith(CLIENT))
-            .map(
-                option ->
-                    new Setting(
-                        option.key().substring(CLIENT.length()),
-                        option.value(),
-                        option.site(),
-                        option.key(),
-                        option.conditional()))
+            .map(option ->
+                new Setting(
+                    option.key().substring(CLIENT.length()),
+                    option.value(),
+                    option.site(),
+                    option.key(),
+                    option.conditional()))
             .toList(),
         List.of(),
         defaults,

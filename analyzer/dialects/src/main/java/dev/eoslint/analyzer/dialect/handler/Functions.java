@@ -75,11 +75,10 @@ final class Functions {
         creation.body().stream()
             .flatMap(body -> body.methods().stream())
             .filter(Handlers::isCallback)
-            .forEach(
-                each ->
-                    add(
-                        new Expression.Lambda(
-                            each.site(), each.parameters(), each.body().orElseThrow())));
+            .forEach(each ->
+                add(
+                    new Expression.Lambda(
+                        each.site(), each.parameters(), each.body().orElseThrow())));
       }
     }
   }

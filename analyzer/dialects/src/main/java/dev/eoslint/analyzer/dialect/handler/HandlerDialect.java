@@ -116,16 +116,14 @@ public final class HandlerDialect implements Dialect {
       String reason = "This file configures a consumer for %s, whose records were not followed.";
       project.frontend().declarations(file).imports().stream()
           .filter(each -> Guess.CONSUMER_LIBRARY_TYPE.matches(each.name()))
-          .filter(
-              each ->
-                  !each.isStatic() && project.sources().javaFilesNamed(each.simpleName()).isEmpty())
+          .filter(each ->
+              !each.isStatic() && project.sources().javaFilesNamed(each.simpleName()).isEmpty())
           .map(each -> JavaType.library(each.name()))
           .filter(HandlerTypes::isOfKafkaLibrary)
           .limit(1)
-          .map(
-              type ->
-                  new CoverageGap(
-                      Site.startOf(file.path()), UNREACHED_CODE, reason.formatted(type), REVIEW))
+          .map(type ->
+              new CoverageGap(
+                  Site.startOf(file.path()), UNREACHED_CODE, reason.formatted(type), REVIEW))
           .forEach(facts::addGap);
     }
 
@@ -133,17 +131,15 @@ public final class HandlerDialect implements Dialect {
     private boolean importsRecordsOrHandlers(SourceFile file) {
       String user = project.frontend().declarations(file).packageName();
       return project.frontend().declarations(file).imports().stream()
-          .filter(
-              each ->
-                  HandlerTypes.isAboutKafka(each.name())
-                      ? each.onDemand()
-                          || !each.name().startsWith("org.apache.kafka.")
-                          || Guess.HANDLER_IMPORT.matches(each.name())
-                      : HandlerTypes.isCompanyHandler(each.name(), user) && usesKafka())
-          .anyMatch(
-              each ->
-                  project.sources().javaFilesNamed(each.simpleName()).stream()
-                      .allMatch(SourceFile::isInLibrary));
+          .filter(each ->
+              HandlerTypes.isAboutKafka(each.name())
+                  ? each.onDemand()
+                      || !each.name().startsWith("org.apache.kafka.")
+                      || Guess.HANDLER_IMPORT.matches(each.name())
+                  : HandlerTypes.isCompanyHandler(each.name(), user) && usesKafka())
+          .anyMatch(each ->
+              project.sources().javaFilesNamed(each.simpleName()).stream()
+                  .allMatch(SourceFile::isInLibrary));
     }
 
     private boolean usesKafka() {
@@ -207,21 +203,19 @@ public final class HandlerDialect implements Dialect {
       PipelineFact pipeline =
           new PipelineFact(flow.entry(), registered.map(ListenerInCode::consumer), List.of());
       facts.addPipeline(pipeline);
-      registered.ifPresent(
-          listener -> {
-            flow.readBy(listener.consumer());
-            flow.reaches(listener.container());
-          });
+      registered.ifPresent(listener -> {
+        flow.readBy(listener.consumer());
+        flow.reaches(listener.container());
+      });
       Optional<ScopeFact> transaction =
           registered
               .filter(ListenerInCode::transactional)
-              .map(
-                  listener ->
-                      new ScopeFact(
-                          flow.entry(),
-                          TransactionScope.Kind.LISTENER_CONTAINER,
-                          List.of(),
-                          listener.producer()));
+              .map(listener ->
+                  new ScopeFact(
+                      flow.entry(),
+                      TransactionScope.Kind.LISTENER_CONTAINER,
+                      List.of(),
+                      listener.producer()));
       if (transaction.isEmpty()) {
         flow.state(
             Claim.Commit.AFTER_PROCESSING,
@@ -282,10 +276,9 @@ public final class HandlerDialect implements Dialect {
     List<Variable> parameters = handler.parameters();
     boolean acknowledges =
         parameters.stream()
-            .anyMatch(
-                it ->
-                    Guess.ACKNOWLEDGMENT_TYPE.matches(it.type().simpleName())
-                        || Guess.ACKNOWLEDGMENT_PARAMETER.matches(it.name()));
+            .anyMatch(it ->
+                Guess.ACKNOWLEDGMENT_TYPE.matches(it.type().simpleName())
+                    || Guess.ACKNOWLEDGMENT_PARAMETER.matches(it.name()));
     return new Delivery(
         handler.entry(),
         transactional,

@@ -64,11 +64,9 @@ final class Handlers {
         wrapper.function().stream()
             .flatMap(function -> Syntax.partsOf(function).stream())
             .flatMap(part -> method.part(part).local().stream())
-            .anyMatch(
-                local ->
-                    local.parameterOf().equals(Optional.of(method))
-                        && Guess.CALLBACK_PARAMETER.matches(
-                            local.declaration().type().simpleName()));
+            .anyMatch(local ->
+                local.parameterOf().equals(Optional.of(method))
+                    && Guess.CALLBACK_PARAMETER.matches(local.declaration().type().simpleName()));
     if (!runsParameter) {
       return Stream.empty();
     }
@@ -76,10 +74,8 @@ final class Handlers {
     return method.owner().lineage().stream()
         .flatMap(type -> project.filesReferringTo(type, among).stream())
         .distinct()
-        .filter(
-            file ->
-                !file.test()
-                    && project.frontend().usesOneOf(file, Set.of(method.declaration().name())))
+        .filter(file ->
+            !file.test() && project.frontend().usesOneOf(file, Set.of(method.declaration().name())))
         .flatMap(file -> project.typesIn(file).stream())
         .flatMap(Handlers::methodsOf)
         .flatMap(caller -> Functions.in(caller, Set.of(method)).stream());

@@ -50,13 +50,12 @@ final class BeanLookups implements ThirdPartySemantics {
     return argument
         .text()
         .map(name -> classNamed(name, in))
-        .or(
-            () ->
-                argument
-                    .typeIfOpaque()
-                    .filter(type -> type.is("java.lang.Class"))
-                    .flatMap(type -> type.arguments().stream().findFirst())
-                    .filter(bound -> bound.symbol().isPresent()));
+        .or(() ->
+            argument
+                .typeIfOpaque()
+                .filter(type -> type.is("java.lang.Class"))
+                .flatMap(type -> type.arguments().stream().findFirst())
+                .filter(bound -> bound.symbol().isPresent()));
   }
 
   /** A class that shares the file of another is only found by its simple name. */

@@ -90,12 +90,11 @@ final class GuiceBinder implements LibrarySemantics {
 
   private static void bindAll(ConfigMap map, Invocation call) {
     map.entries()
-        .forEach(
-            (name, entry) ->
-                bind(
-                    key(CONSTANT, name),
-                    entry.conditional() ? AbstractValue.opaque() : entry.value(),
-                    call));
+        .forEach((name, entry) ->
+            bind(
+                key(CONSTANT, name),
+                entry.conditional() ? AbstractValue.opaque() : entry.value(),
+                call));
   }
 
   private static void bind(String key, AbstractValue value, Invocation call) {

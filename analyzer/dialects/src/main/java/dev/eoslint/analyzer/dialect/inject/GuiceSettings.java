@@ -73,12 +73,11 @@ final class GuiceSettings implements FrameworkModel {
     return variable.annotations().stream()
         .filter(each -> !LibraryName.NON_QUALIFYING_ANNOTATION.matches(each.simpleName()))
         .findFirst()
-        .map(
-            each ->
-                AnnotationValue.of(each, "value", owner)
-                    .flatMap(AnnotationValue::text)
-                    .or(() -> owner.resolveName(each.name()).map(JavaType::name))
-                    .orElseGet(each::name))
+        .map(each ->
+            AnnotationValue.of(each, "value", owner)
+                .flatMap(AnnotationValue::text)
+                .or(() -> owner.resolveName(each.name()).map(JavaType::name))
+                .orElseGet(each::name))
         .orElse("");
   }
 
@@ -141,10 +140,9 @@ final class GuiceSettings implements FrameworkModel {
           project.filesContaining("com.google.inject").stream()
               .filter(file -> !file.test() && project.contentOf(file).contains("configure"))
               .flatMap(file -> project.typesIn(file).stream())
-              .filter(
-                  type ->
-                      type.superTypeNames().contains(GuiceBinder.ABSTRACT_MODULE)
-                          || type.superTypeNames().contains(GuiceBinder.MODULE))
+              .filter(type ->
+                  type.superTypeNames().contains(GuiceBinder.ABSTRACT_MODULE)
+                      || type.superTypeNames().contains(GuiceBinder.MODULE))
               .flatMap(type -> type.declaredMethods(method -> method.name().equals("configure")))
               .toList();
     }

@@ -96,9 +96,8 @@ public final class Handlers {
         .owner()
         .methods(method.declaration().name(), method.declaration().parameters().size())
         .stream()
-        .flatMap(
-            each ->
-                Annotated.find(each.declaration().annotations(), REQUESTS, each.owner()).stream())
+        .flatMap(each ->
+            Annotated.find(each.declaration().annotations(), REQUESTS, each.owner()).stream())
         .anyMatch(mapping -> !QUERIES.contains(mapping.simpleName()));
   }
 
@@ -126,14 +125,12 @@ public final class Handlers {
   private static boolean answersSoap(MethodSymbol method) {
     Method declared = method.declaration();
     return method.owner().methods(declared.name(), declared.parameters().size()).stream()
-        .anyMatch(
-            each ->
-                each.owner().superTypes().stream().anyMatch(type -> type.is("java.rmi.Remote"))
-                    || Stream.of(
-                            each.declaration().annotations(),
-                            each.owner().declaration().annotations())
-                        .flatMap(List::stream)
-                        .anyMatch(annotation -> SOAP.contains(annotation.simpleName())));
+        .anyMatch(each ->
+            each.owner().superTypes().stream().anyMatch(type -> type.is("java.rmi.Remote"))
+                || Stream.of(
+                        each.declaration().annotations(), each.owner().declaration().annotations())
+                    .flatMap(List::stream)
+                    .anyMatch(annotation -> SOAP.contains(annotation.simpleName())));
   }
 
   private static boolean answersRequests(MethodSymbol method) {

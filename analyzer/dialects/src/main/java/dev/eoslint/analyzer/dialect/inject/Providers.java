@@ -43,13 +43,10 @@ public final class Providers implements LibrarySemantics {
     }
     return beans
         .apply(wanted.arguments().get(0))
-        .map(
-            bean ->
-                state.reference(
-                    new LibraryObject(
-                        owner.resolve(wanted),
-                        Optional.empty(),
-                        Map.of(FixedSuppliers.VALUE, bean))));
+        .map(bean ->
+            state.reference(
+                new LibraryObject(
+                    owner.resolve(wanted), Optional.empty(), Map.of(FixedSuppliers.VALUE, bean))));
   }
 
   @Override
@@ -63,18 +60,16 @@ public final class Providers implements LibrarySemantics {
     return switch (call.method()) {
       case "get", "getObject", "getIfAvailable", "getIfUnique" -> bean;
       case "ifAvailable", "ifUnique", "ifPresent" ->
-          bean.flatMap(
-              known ->
-                  call.argument(0)
-                      .map(
-                          callback ->
-                              call.engine()
-                                  .run(
-                                      callback,
-                                      List.of(known),
-                                      call.state(),
-                                      call.frame(),
-                                      Engine.Timing.IN_PLACE)));
+          bean.flatMap(known ->
+              call.argument(0)
+                  .map(callback ->
+                      call.engine()
+                          .run(
+                              callback,
+                              List.of(known),
+                              call.state(),
+                              call.frame(),
+                              Engine.Timing.IN_PLACE)));
       default -> Optional.empty();
     };
   }

@@ -33,10 +33,9 @@ final class RecurringMethods {
             .owner()
             .allSuperTypes()
             .filter(parent -> parent.symbol().isEmpty())
-            .anyMatch(
-                parent ->
-                    LibraryName.RECURRING_CALLBACK.matches(
-                        parent.simpleName() + "." + method.declaration().name()));
+            .anyMatch(parent ->
+                LibraryName.RECURRING_CALLBACK.matches(
+                    parent.simpleName() + "." + method.declaration().name()));
   }
 
   /** The project's own annotation means what it is annotated with, whatever its name. */

@@ -68,9 +68,8 @@ public final class SingletonBeans {
     return annotations.stream()
         .map(Annotation::simpleName)
         .filter(name -> !name.equals("ApplicationScoped"))
-        .anyMatch(
-            name ->
-                OTHER_SCOPES.contains(name) || name.endsWith("Scope") || name.endsWith("Scoped"));
+        .anyMatch(name ->
+            OTHER_SCOPES.contains(name) || name.endsWith("Scope") || name.endsWith("Scoped"));
   }
 
   static boolean isGrpcService(TypeSymbol type) {

@@ -82,26 +82,23 @@ final class ClientBeans implements FrameworkModel {
     return chosen
         // The provider of a bean without a scope hands out another producer each time.
         .filter(maker -> !producer || !provided || BeanMethods.isSingleton(maker))
-        .flatMap(
-            maker ->
-                clientOf(maker, new Execution(state.fork(), at.frame(), at.engine()).atStartup()))
-        .<AbstractValue>map(
-            client -> {
-              int id = state.allocate(new LibraryObject(type, Optional.empty(), Map.of()));
-              if (producer) {
-                state.setStatus(id, client.status());
-              }
-              module.facts().attach(id, client.client());
-              return new AbstractValue.Reference(id);
-            })
-        .or(
-            () ->
-                provided
-                        && chosen
-                            .map(BeanMethods::isSingleton)
-                            .orElseGet(() -> isUsedInPlace(variable, owner))
-                    ? Optional.of(at.engine().materialise(AbstractValue.opaque(), type, state))
-                    : Optional.empty());
+        .flatMap(maker ->
+            clientOf(maker, new Execution(state.fork(), at.frame(), at.engine()).atStartup()))
+        .<AbstractValue>map(client -> {
+          int id = state.allocate(new LibraryObject(type, Optional.empty(), Map.of()));
+          if (producer) {
+            state.setStatus(id, client.status());
+          }
+          module.facts().attach(id, client.client());
+          return new AbstractValue.Reference(id);
+        })
+        .or(() ->
+            provided
+                    && chosen
+                        .map(BeanMethods::isSingleton)
+                        .orElseGet(() -> isUsedInPlace(variable, owner))
+                ? Optional.of(at.engine().materialise(AbstractValue.opaque(), type, state))
+                : Optional.empty());
   }
 
   /**
@@ -112,10 +109,8 @@ final class ClientBeans implements FrameworkModel {
   private static boolean isUsedInPlace(Variable provider, TypeSymbol owner) {
     return owner
         .find(Expression.Call.class)
-        .flatMap(
-            use ->
-                new TypedExpression(use, owner)
-                    .receiver().flatMap(TypedExpression::receiver).stream())
+        .flatMap(use ->
+            new TypedExpression(use, owner).receiver().flatMap(TypedExpression::receiver).stream())
         .flatMap(holder -> holder.variable().stream())
         .anyMatch(holder -> holder.type().equals(owner.resolve(provider.type())));
   }
@@ -132,14 +127,11 @@ final class ClientBeans implements FrameworkModel {
           maker,
           InjectedBeans.make(maker, at)
               .onlyObject()
-              .flatMap(
-                  id ->
-                      module
-                          .facts()
-                          .client(id)
-                          .map(
-                              client ->
-                                  new Made(client, lasting(at.state().statuses(id), maker)))));
+              .flatMap(id ->
+                  module
+                      .facts()
+                      .client(id)
+                      .map(client -> new Made(client, lasting(at.state().statuses(id), maker)))));
     }
     return made.getOrDefault(maker, Optional.empty());
   }
@@ -156,11 +148,10 @@ final class ClientBeans implements FrameworkModel {
   /** Returns whether a library's bean may get the producer, and begin transactions out of view. */
   private boolean mayReachLibrary(MethodSymbol maker) {
     return BeanMethods.making(type -> type.symbol().isEmpty(), module.project()).stream()
-        .anyMatch(
-            other ->
-                other.mayCall(maker)
-                    || other
-                        .parameterTypes()
-                        .anyMatch(type -> KafkaTypes.PRODUCER_TYPES.contains(type.name())));
+        .anyMatch(other ->
+            other.mayCall(maker)
+                || other
+                    .parameterTypes()
+                    .anyMatch(type -> KafkaTypes.PRODUCER_TYPES.contains(type.name())));
   }
 }

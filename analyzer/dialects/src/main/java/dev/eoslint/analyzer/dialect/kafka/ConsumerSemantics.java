@@ -250,14 +250,13 @@ final class ConsumerSemantics {
           .filter(consumer -> consumer.configs().size() == 1)
           .flatMap(consumer -> consumer.configs().get(0).lastSetting("group.id").stream())
           .filter(group -> !group.conditional())
-          .forEach(
-              group ->
-                  invocation
-                      .state()
-                      .setAttribute(
-                          metadata,
-                          OffsetSemantics.GROUP_OF_CONSUMER,
-                          AbstractValue.of(group.value())));
+          .forEach(group ->
+              invocation
+                  .state()
+                  .setAttribute(
+                      metadata,
+                      OffsetSemantics.GROUP_OF_CONSUMER,
+                      AbstractValue.of(group.value())));
     }
     return metadata;
   }

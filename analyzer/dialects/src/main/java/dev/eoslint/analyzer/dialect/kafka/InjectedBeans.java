@@ -36,11 +36,10 @@ public final class InjectedBeans {
     return has(variable.annotations(), INJECTING)
         || owner.declaration().methods().stream()
             .filter(method -> method.parameters().contains(variable))
-            .anyMatch(
-                method ->
-                    has(method.annotations(), INJECTING)
-                        || (method.isConstructor() && SingletonBeans.contains(owner))
-                        || BeanMethods.isOutsideSpring(new MethodSymbol(owner, method)));
+            .anyMatch(method ->
+                has(method.annotations(), INJECTING)
+                    || (method.isConstructor() && SingletonBeans.contains(owner))
+                    || BeanMethods.isOutsideSpring(new MethodSymbol(owner, method)));
   }
 
   /** Returns whether a qualifier on {@code variable} or on {@code maker} would keep them apart. */
@@ -51,10 +50,9 @@ public final class InjectedBeans {
 
   private static List<Annotation> qualifiers(List<Annotation> annotations) {
     return annotations.stream()
-        .filter(
-            each ->
-                !LibraryName.NON_QUALIFYING_ANNOTATION.matches(each.simpleName())
-                    && !UNQUALIFIED.contains(each.simpleName()))
+        .filter(each ->
+            !LibraryName.NON_QUALIFYING_ANNOTATION.matches(each.simpleName())
+                && !UNQUALIFIED.contains(each.simpleName()))
         .toList();
   }
 
@@ -71,13 +69,11 @@ public final class InjectedBeans {
     List<MethodSymbol> fitting =
         all.stream()
             .filter(maker -> fits(maker.declaration().returnType(), wanted))
-            .filter(
-                maker ->
-                    own.stream()
-                        .allMatch(
-                            each ->
-                                each.members().isEmpty()
-                                    && maker.declaration().hasAnnotation(each.simpleName())))
+            .filter(maker ->
+                own.stream()
+                    .allMatch(each ->
+                        each.members().isEmpty()
+                            && maker.declaration().hasAnnotation(each.simpleName())))
             .toList();
     if (variable.annotations().stream()
         .anyMatch(each -> NAMING.contains(each.simpleName()) && !each.members().isEmpty())) {
@@ -93,14 +89,13 @@ public final class InjectedBeans {
   /** A name of one letter is taken to be a type variable. */
   private static boolean fits(TypeName offered, TypeName wanted) {
     return IntStream.range(0, Math.min(offered.arguments().size(), wanted.arguments().size()))
-        .allMatch(
-            index -> {
-              TypeName one = offered.arguments().get(index);
-              TypeName other = wanted.arguments().get(index);
-              return one.simpleName().equals(other.simpleName())
-                  || Stream.of(one, other)
-                      .anyMatch(each -> each.wildcard() || each.name().length() == 1);
-            });
+        .allMatch(index -> {
+          TypeName one = offered.arguments().get(index);
+          TypeName other = wanted.arguments().get(index);
+          return one.simpleName().equals(other.simpleName())
+              || Stream.of(one, other)
+                  .anyMatch(each -> each.wildcard() || each.name().length() == 1);
+        });
   }
 
   private static boolean isCalled(MethodSymbol maker, String name) {

@@ -162,18 +162,16 @@ final class SendResults {
   private Optional<ClientFact> plainClient(int producer, State state) {
     boolean transactional =
         state.statuses(producer).stream()
-            .anyMatch(
-                status ->
-                    status instanceof InTransaction
-                        || status instanceof ProducerTypestate.Ready
-                        || status instanceof ProducerTypestate.Initialised
-                        || status instanceof ProducerTypestate.Unanswered);
+            .anyMatch(status ->
+                status instanceof InTransaction
+                    || status instanceof ProducerTypestate.Ready
+                    || status instanceof ProducerTypestate.Initialised
+                    || status instanceof ProducerTypestate.Unanswered);
     return facts
         .client(producer)
         .filter(client -> !transactional && client.identities().isEmpty())
-        .filter(
-            client ->
-                client.configs().stream().noneMatch(config -> config.mentions(TRANSACTIONAL_ID)));
+        .filter(client ->
+            client.configs().stream().noneMatch(config -> config.mentions(TRANSACTIONAL_ID)));
   }
 
   /** Returns the state in which the callback of the send that gave {@code future} learns of it. */
@@ -227,9 +225,8 @@ final class SendResults {
         .flatMap(result -> Stream.ofNullable(metadata.get(result)))
         .filter(SendResults::choosesAnswers)
         .flatMap(sent -> sent.client().stream())
-        .forEach(
-            client ->
-                facts.see(OffsetRead.class, model -> new OffsetRead(model.producer(client), site)));
+        .forEach(client ->
+            facts.see(OffsetRead.class, model -> new OffsetRead(model.producer(client), site)));
   }
 
   Optional<AbstractValue> call(Invocation invocation) {
@@ -335,17 +332,12 @@ final class SendResults {
           && sent.client().isPresent()
           && earlier.test(sent)) {
         certainFailure(future.getKey(), state)
-            .ifPresent(
-                shown ->
-                    facts.see(
-                        RepeatedSend.class,
-                        model ->
-                            new RepeatedSend(
-                                again,
-                                sent.call(),
-                                shown,
-                                model.producer(sent.client().get()),
-                                path)));
+            .ifPresent(shown ->
+                facts.see(
+                    RepeatedSend.class,
+                    model ->
+                        new RepeatedSend(
+                            again, sent.call(), shown, model.producer(sent.client().get()), path)));
       }
     }
   }

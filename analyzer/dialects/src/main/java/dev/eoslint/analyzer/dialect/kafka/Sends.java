@@ -100,9 +100,8 @@ record Sends(FactCollector facts, Callbacks callbacks, SendResults results) {
         new Action.Send(invocation.site(), topic, true, invocation.frame().path());
     OpenTransactions.around(invocation.state(), invocation.frame()).stream()
         .filter(transaction -> invocation.frame().loops().containsAll(transaction.loops()))
-        .forEach(
-            transaction ->
-                transaction.scope().add(OpenTransactions.relativeTo(foreign, transaction)));
+        .forEach(transaction ->
+            transaction.scope().add(OpenTransactions.relativeTo(foreign, transaction)));
   }
 
   /** A handler that sends the record elsewhere in the same transaction has dealt with it. */

@@ -82,12 +82,11 @@ final class ClientSemantics implements ThirdPartySemantics {
     return call.type()
         .flatMap(JavaType::symbol)
         .filter(this::provides)
-        .flatMap(
-            type ->
-                type.methods(call.method(), call.arguments().size()).stream()
-                    .filter(method -> method.declaration().body().isEmpty())
-                    .findFirst()
-                    .map(method -> send(method, type, call)));
+        .flatMap(type ->
+            type.methods(call.method(), call.arguments().size()).stream()
+                .filter(method -> method.declaration().body().isEmpty())
+                .findFirst()
+                .map(method -> send(method, type, call)));
   }
 
   private AbstractValue send(MethodSymbol method, TypeSymbol type, Invocation call) {
@@ -153,16 +152,15 @@ final class ClientSemantics implements ThirdPartySemantics {
       facts.processing(frame).ifPresent(pipeline -> pipeline.addOwnTransaction(transaction));
       Transactions.around(frame)
           .kafka()
-          .forEach(
-              outer ->
-                  facts.addHazard(
-                      new DeliveryHazard.StraySend(
-                          send.site(),
-                          send.topic(),
-                          DeliveryHazard.StraySend.Reason.NESTED_TRANSACTION,
-                          outer.begin(),
-                          send.path(),
-                          Explanation.ofFix(MicronautWording.RETURN_OUTPUT))));
+          .forEach(outer ->
+              facts.addHazard(
+                  new DeliveryHazard.StraySend(
+                      send.site(),
+                      send.topic(),
+                      DeliveryHazard.StraySend.Reason.NESTED_TRANSACTION,
+                      outer.begin(),
+                      send.path(),
+                      Explanation.ofFix(MicronautWording.RETURN_OUTPUT))));
     }
     return transaction;
   }
@@ -196,16 +194,15 @@ final class ClientSemantics implements ThirdPartySemantics {
     Optional.ofNullable(severalThreads.get(entry))
         .map(threads -> ConcurrentTransaction.Threads.LISTENERS)
         .or(() -> Handlers.threads(entry))
-        .ifPresent(
-            threads ->
-                facts.see(
-                    new ConcurrentTransaction(
-                        call.site(),
-                        threads,
-                        severalThreads.getOrDefault(entry, entry.declaration().nameSite()),
-                        Optional.of(producer.creation()),
-                        frame.path(),
-                        Explanation.ofFix("Call the client under a lock."))));
+        .ifPresent(threads ->
+            facts.see(
+                new ConcurrentTransaction(
+                    call.site(),
+                    threads,
+                    severalThreads.getOrDefault(entry, entry.declaration().nameSite()),
+                    Optional.of(producer.creation()),
+                    frame.path(),
+                    Explanation.ofFix("Call the client under a lock."))));
   }
 
   private static boolean isLocked(Invocation call) {
@@ -215,19 +212,18 @@ final class ClientSemantics implements ThirdPartySemantics {
   private void noteUnusedId(Action.Send send, ClientFact producer) {
     producer.identities().stream()
         .findFirst()
-        .ifPresent(
-            id ->
-                facts.addHazard(
-                    new DeliveryHazard.StraySend(
-                        send.site(),
-                        send.topic(),
-                        DeliveryHazard.StraySend.Reason.OTHER_THREAD,
-                        id.site(),
-                        send.path(),
-                        Explanation.of(
-                            Explanation.SEND
-                                + " uses a producer with a transactional.id, but no transaction is begun.",
-                            "Micronaut begins transactions only if @KafkaClient has a transactionalId, so the send throws.",
-                            "Move the id to the transactionalId of @KafkaClient and call the client under a lock."))));
+        .ifPresent(id ->
+            facts.addHazard(
+                new DeliveryHazard.StraySend(
+                    send.site(),
+                    send.topic(),
+                    DeliveryHazard.StraySend.Reason.OTHER_THREAD,
+                    id.site(),
+                    send.path(),
+                    Explanation.of(
+                        Explanation.SEND
+                            + " uses a producer with a transactional.id, but no transaction is begun.",
+                        "Micronaut begins transactions only if @KafkaClient has a transactionalId, so the send throws.",
+                        "Move the id to the transactionalId of @KafkaClient and call the client under a lock."))));
   }
 }

@@ -108,12 +108,11 @@ final class ClientSettings {
             && unread.get().isEmpty(),
         view.profile(),
         Optional.empty(),
-        block.map(
-            name ->
-                new KeyNaming(
-                    properties.fileOf(name).orElseGet(this::applicationFile),
-                    properties.prefix(name),
-                    Map.of())));
+        block.map(name ->
+            new KeyNaming(
+                properties.fileOf(name).orElseGet(this::applicationFile),
+                properties.prefix(name),
+                Map.of())));
   }
 
   private static List<Setting> effective(List<Setting> settings) {

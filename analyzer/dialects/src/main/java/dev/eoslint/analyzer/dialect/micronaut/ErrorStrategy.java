@@ -139,11 +139,10 @@ record ErrorStrategy(Outcome outcome, Site site) {
   /** A handler that takes the consumer or all records of the poll may do anything with them. */
   private static boolean mayStopOrRewind(MethodSymbol handler) {
     return CalledNames.in(handler.owner().declaration()).stream()
-        .anyMatch(
-            name ->
-                Guess.STOPPING_OR_REWINDING_METHOD.matches(name)
-                    || name.equals("getKafkaConsumer")
-                    || name.equals("getConsumerRecords"));
+        .anyMatch(name ->
+            Guess.STOPPING_OR_REWINDING_METHOD.matches(name)
+                || name.equals("getKafkaConsumer")
+                || name.equals("getConsumerRecords"));
   }
 
   /** Returns the words for a strategy that loses records. */

@@ -82,13 +82,12 @@ record KafkaProperties(List<SpringProperty> all, ClientRole role, ConfigConstant
     return Stream.of(plural(), singular(), singular() + DEFAULT_BLOCK + ".")
         .flatMap(prefix -> below(prefix).stream())
         .filter(setting -> isKey(role, setting.key()))
-        .map(
-            setting ->
-                new IgnoredSetting(
-                    setting,
-                    "Micronaut reads it only directly below kafka or in a block such as %s%s%s."
-                        .formatted(ROOT + ".", plural(), DEFAULT_BLOCK),
-                    true))
+        .map(setting ->
+            new IgnoredSetting(
+                setting,
+                "Micronaut reads it only directly below kafka or in a block such as %s%s%s."
+                    .formatted(ROOT + ".", plural(), DEFAULT_BLOCK),
+                true))
         .toList();
   }
 
@@ -97,13 +96,12 @@ record KafkaProperties(List<SpringProperty> all, ClientRole role, ConfigConstant
     return block.equals(DEFAULT_BLOCK)
         ? List.of()
         : block(DEFAULT_BLOCK).stream()
-            .map(
-                setting ->
-                    new IgnoredSetting(
-                        setting,
-                        "The block '%s' replaces the default block and inherits nothing from it."
-                            .formatted(block),
-                        false))
+            .map(setting ->
+                new IgnoredSetting(
+                    setting,
+                    "The block '%s' replaces the default block and inherits nothing from it."
+                        .formatted(block),
+                    false))
             .toList();
   }
 

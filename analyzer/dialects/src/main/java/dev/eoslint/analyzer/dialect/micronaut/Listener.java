@@ -100,13 +100,10 @@ record Listener(MethodSymbol method, TypeSymbol bean, Members annotation, List<M
         environment.views().stream().anyMatch(view -> view.find(application).isPresent());
     return annotation
         .text(at, "groupId", "value")
-        .orElseGet(
-            () ->
-                Members.Text.known(
-                    named || !environment.complete()
-                        ? "${" + application + "}"
-                        : bean.qualifiedName(),
-                    annotation.site()));
+        .orElseGet(() ->
+            Members.Text.known(
+                named || !environment.complete() ? "${" + application + "}" : bean.qualifiedName(),
+                annotation.site()));
   }
 
   /** Returns what makes several threads call it. */
@@ -137,10 +134,8 @@ record Listener(MethodSymbol method, TypeSymbol bean, Members annotation, List<M
   /** Returns whether its code can seek or commit. */
   boolean controlsConsumer() {
     return parameterTypes()
-            .anyMatch(
-                type ->
-                    KafkaTypes.isConsumer(Optional.of(type))
-                        || type.is(MicronautTypes.SEEK_OPERATIONS))
+            .anyMatch(type ->
+                KafkaTypes.isConsumer(Optional.of(type)) || type.is(MicronautTypes.SEEK_OPERATIONS))
         || bean.superTypeNames().contains(MicronautTypes.CONSUMER_AWARE)
         || bean.superTypeNames().contains(MicronautTypes.SEEK_AWARE);
   }

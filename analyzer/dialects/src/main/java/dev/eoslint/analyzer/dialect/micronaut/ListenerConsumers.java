@@ -71,10 +71,9 @@ record ListenerConsumers(ClientSettings settings) {
     return topics
         .text()
         .filter(text -> text.contains(","))
-        .map(
-            list ->
-                Stream.of(list.split(","))
-                    .<Value>map(name -> new Value.Known(name.strip(), topics.origins())))
+        .map(list ->
+            Stream.of(list.split(","))
+                .<Value>map(name -> new Value.Known(name.strip(), topics.origins())))
         .orElseGet(() -> Stream.of(topics));
   }
 
@@ -113,12 +112,11 @@ record ListenerConsumers(ClientSettings settings) {
   static Optional<Boolean> pollsOneRecord(ClientFact consumer) {
     List<Optional<String>> limits =
         consumer.configs().stream()
-            .map(
-                config ->
-                    config
-                        .lastSetting("max.poll.records")
-                        .map(setting -> setting.value().text())
-                        .orElseGet(() -> Optional.of("500").filter(any -> config.complete())))
+            .map(config ->
+                config
+                    .lastSetting("max.poll.records")
+                    .map(setting -> setting.value().text())
+                    .orElseGet(() -> Optional.of("500").filter(any -> config.complete())))
             .toList();
     return limits.stream().allMatch(Optional::isPresent)
         ? Optional.of(limits.stream().allMatch(Optional.of("1")::equals))

@@ -116,11 +116,10 @@ record Listeners(
     boolean transactional = listener.isTransactional(at);
     if (transactional) {
       // The result is work that can be lost, whatever else the method does.
-      loss.ifPresent(
-          words ->
-              facts.addHazard(
-                  EvidentHarms.skipped(
-                      errors.site(), means, listener.method().declaration().nameSite(), words)));
+      loss.ifPresent(words ->
+          facts.addHazard(
+              EvidentHarms.skipped(
+                  errors.site(), means, listener.method().declaration().nameSite(), words)));
     }
     return new Delivery(
         listener.entry(),

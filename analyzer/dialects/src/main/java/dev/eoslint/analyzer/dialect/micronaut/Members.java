@@ -67,11 +67,10 @@ record Members(List<Written> written) {
   /** Returns the member that is written under one of its names. */
   Optional<AnnotationValue> get(String... aliases) {
     return written.stream()
-        .flatMap(
-            each ->
-                Stream.of(aliases)
-                    .flatMap(
-                        name -> AnnotationValue.of(each.annotation(), name, each.scope()).stream()))
+        .flatMap(each ->
+            Stream.of(aliases)
+                .flatMap(
+                    name -> AnnotationValue.of(each.annotation(), name, each.scope()).stream()))
         .findFirst();
   }
 

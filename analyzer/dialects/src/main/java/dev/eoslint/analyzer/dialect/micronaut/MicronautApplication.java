@@ -68,13 +68,10 @@ final class MicronautApplication implements DialectSession {
       if (clients.provides(type)) {
         type.declaration().methods().stream()
             .filter(method -> method.body().isEmpty())
-            .flatMap(
-                method ->
-                    Members.of(MicronautTypes.CLIENT, new MethodSymbol(type, method), type)
-                        .stream())
-            .forEach(
-                client ->
-                    producers.ofClient(client, type, Execution.start(type, interpreter.engine())));
+            .flatMap(method ->
+                Members.of(MicronautTypes.CLIENT, new MethodSymbol(type, method), type).stream())
+            .forEach(client ->
+                producers.ofClient(client, type, Execution.start(type, interpreter.engine())));
       }
     }
   }
@@ -102,19 +99,18 @@ final class MicronautApplication implements DialectSession {
           .findFirst()
           .ifPresent(first -> blocks.putIfAbsent(KafkaProperties.DEFAULT_BLOCK, first.site()));
     }
-    blocks.forEach(
-        (block, site) -> {
-          ClientRequest request =
-              ClientRequest.of(role, Optional.of(Members.Text.known(block, site))).incomplete();
-          if (role == ClientRole.PRODUCER) {
-            producers.add(request, site).setCopies(new Copies.Unclear());
-          } else {
-            module
-                .facts()
-                .addConsumer(
-                    new ClientFact(
-                        site, Framework.MICRONAUT_KAFKA, settings.of(request, List.of(), site)));
-          }
-        });
+    blocks.forEach((block, site) -> {
+      ClientRequest request =
+          ClientRequest.of(role, Optional.of(Members.Text.known(block, site))).incomplete();
+      if (role == ClientRole.PRODUCER) {
+        producers.add(request, site).setCopies(new Copies.Unclear());
+      } else {
+        module
+            .facts()
+            .addConsumer(
+                new ClientFact(
+                    site, Framework.MICRONAUT_KAFKA, settings.of(request, List.of(), site)));
+      }
+    });
   }
 }

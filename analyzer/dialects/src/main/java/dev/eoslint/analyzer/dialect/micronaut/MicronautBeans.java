@@ -69,14 +69,13 @@ record MicronautBeans(Producers producers, FactCollector facts) implements Frame
     }
     return interceptor(MicronautTypes.TRANSACTIONAL, method)
         .filter(annotation -> Transactions.around(frame).database().isEmpty())
-        .map(
-            annotation ->
-                new TransactionBoundary(
-                    annotation.get("propagation").isPresent()
-                        ? TransactionBoundary.Kind.UNKNOWN
-                        : TransactionBoundary.Kind.DATABASE,
-                    annotation.site(),
-                    frame.path()));
+        .map(annotation ->
+            new TransactionBoundary(
+                annotation.get("propagation").isPresent()
+                    ? TransactionBoundary.Kind.UNKNOWN
+                    : TransactionBoundary.Kind.DATABASE,
+                annotation.site(),
+                frame.path()));
   }
 
   /** Returns what makes {@code method} run on an executor. */

@@ -62,12 +62,11 @@ final class Producers {
     return client
         .text(at, "acks")
         .filter(written -> !constant.equals(Optional.of("DEFAULT")))
-        .map(
-            written ->
-                constant
-                    .map(ACKS::get)
-                    .map(value -> Members.Text.known(value, written.site()))
-                    .orElse(written));
+        .map(written ->
+            constant
+                .map(ACKS::get)
+                .map(value -> Members.Text.known(value, written.site()))
+                .orElse(written));
   }
 
   /** Adds a producer, which {@code bean} uses. */

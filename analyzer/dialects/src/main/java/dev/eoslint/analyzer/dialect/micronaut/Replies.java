@@ -147,13 +147,12 @@ final class Replies {
     }
     listener
         .severalThreads(settings.environment(), at)
-        .ifPresent(
-            threads ->
-                addConcurrent(
-                    threads,
-                    threads,
-                    shared,
-                    "Set threads to 1, and scale with instances that each have their own producerTransactionalId."));
+        .ifPresent(threads ->
+            addConcurrent(
+                threads,
+                threads,
+                shared,
+                "Set threads to 1, and scale with instances that each have their own producerTransactionalId."));
     if (!shared.first().equals(listener)) {
       addConcurrent(
           listener.entry(),
@@ -234,13 +233,12 @@ final class Replies {
   private List<Action.Send> sends(Members sendTo, Execution at) {
     return sendTo
         .elements("value")
-        .map(
-            topic ->
-                new Action.Send(
-                    topic.site(),
-                    Members.Text.of(topic, at).in(settings.environment()),
-                    false,
-                    List.of()))
+        .map(topic ->
+            new Action.Send(
+                topic.site(),
+                Members.Text.of(topic, at).in(settings.environment()),
+                false,
+                List.of()))
         .toList();
   }
 }

@@ -29,14 +29,11 @@ public interface LazyCalls {
         .flatMap(stage -> stage.andEarlier(state))
         .filter(stage -> stage.library().isPresent())
         .findFirst()
-        .flatMap(
-            stage ->
-                stage
-                    .upstream()
-                    .map(
-                        receiver ->
-                            new Deferral(
-                                stage.site(), receiver, stage.method(), stage.arguments())));
+        .flatMap(stage ->
+            stage
+                .upstream()
+                .map(receiver ->
+                    new Deferral(stage.site(), receiver, stage.method(), stage.arguments())));
   }
 
   /** A deferred call on {@code receiver}. */

@@ -73,18 +73,16 @@ record MutinySemantics(FactCollector facts) implements LibrarySemantics {
           case TO_FUTURE -> Optional.of(Subscription.Mode.FUTURE);
           default ->
               Optional.of(Subscription.Mode.DETACHED)
-                  .filter(
-                      any ->
-                          call.method().equals("with") || call.method().equals("withSubscriber"));
+                  .filter(any ->
+                      call.method().equals("with") || call.method().equals("withSubscriber"));
         };
     return call.method().equals("subscribeAsCompletionStage")
         ? mode
-        : mode.filter(
-            any ->
-                call.receiver()
-                    .flatMap(receiver -> Stage.of(receiver, call.state()))
-                    .filter(stage -> ENDING.contains(stage.method()))
-                    .isPresent());
+        : mode.filter(any ->
+            call.receiver()
+                .flatMap(receiver -> Stage.of(receiver, call.state()))
+                .filter(stage -> ENDING.contains(stage.method()))
+                .isPresent());
   }
 
   /** Whoever gets a chain, such as the framework from a resource method, subscribes to it. */

@@ -70,14 +70,13 @@ record Stage(
     return object
         .attribute(METHOD)
         .flatMap(AbstractValue::text)
-        .map(
-            method ->
-                new Stage(
-                    method,
-                    object.attribute(UPSTREAM),
-                    object.arguments(),
-                    object.attribute(LIBRARY).flatMap(AbstractValue::text),
-                    object.creation().orElseThrow()));
+        .map(method ->
+            new Stage(
+                method,
+                object.attribute(UPSTREAM),
+                object.arguments(),
+                object.attribute(LIBRARY).flatMap(AbstractValue::text),
+                object.creation().orElseThrow()));
   }
 
   /** Returns whether {@code value} can be a chain, or a Uni of another library. */
@@ -88,17 +87,16 @@ record Stage(
 
   /** Returns the deferred call that this is, as it is made {@code at}. */
   Optional<Invocation> deferredCall(Execution at) {
-    return library.map(
-        type ->
-            new Invocation(
-                site,
-                Optional.of(JavaType.library(type)),
-                upstream,
-                method,
-                arguments,
-                at.state(),
-                at.frame(),
-                at.engine()));
+    return library.map(type ->
+        new Invocation(
+            site,
+            Optional.of(JavaType.library(type)),
+            upstream,
+            method,
+            arguments,
+            at.state(),
+            at.frame(),
+            at.engine()));
   }
 
   Kind kind() {

@@ -127,22 +127,20 @@ public final class Subscription {
     Frame frame = departure.current(at.frame());
     request.or(() -> downstream).ifPresent(site -> departure.toTask(site, at.frame()));
     return request
-        .map(
-            site ->
-                new Invocation(
-                    site,
-                    Optional.of(AWAIT),
-                    Optional.of(chain),
-                    "indefinitely",
-                    List.of(),
-                    at.state(),
-                    frame,
-                    at.engine()))
+        .map(site ->
+            new Invocation(
+                site,
+                Optional.of(AWAIT),
+                Optional.of(chain),
+                "indefinitely",
+                List.of(),
+                at.state(),
+                frame,
+                at.engine()))
         .flatMap(new CompositeSemantics(at.engine().semantics(LibrarySemantics.class))::call)
-        .orElseGet(
-            () ->
-                new AbstractValue.Opaque(
-                    chain.typeIfOpaque().flatMap(JavaType::elementType), chain.sources()));
+        .orElseGet(() ->
+            new AbstractValue.Opaque(
+                chain.typeIfOpaque().flatMap(JavaType::elementType), chain.sources()));
   }
 
   private AbstractValue toStage(Stage stage, Execution at) {

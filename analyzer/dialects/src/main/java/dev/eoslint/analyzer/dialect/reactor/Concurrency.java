@@ -46,15 +46,13 @@ final class Concurrency {
     subscription.to(
         inner,
         path.with(outer.get().entering(Optional.of(function).filter(any -> concurrent))),
-        downstream.through(
-            at ->
-                at.mapContext(
-                    context -> {
-                      if (context.asynchronous()) {
-                        context.observer().ifPresent(observer -> observer.awaits(function, since));
-                      }
-                      return context.leaving(outer.get(), !concurrent || !merges);
-                    })));
+        downstream.through(at ->
+            at.mapContext(context -> {
+              if (context.asynchronous()) {
+                context.observer().ifPresent(observer -> observer.awaits(function, since));
+              }
+              return context.leaving(outer.get(), !concurrent || !merges);
+            })));
   }
 
   /** A limit from outside may be 1. */

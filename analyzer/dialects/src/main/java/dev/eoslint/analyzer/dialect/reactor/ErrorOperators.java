@@ -61,13 +61,12 @@ record ErrorOperators(Subscription subscription) {
             recover(
                 made,
                 failed,
-                downstream.through(
-                    at -> {
-                      path.observer()
-                          .filter(any -> at.isReachable())
-                          .ifPresent(observer -> observer.resumes(made));
-                      return at;
-                    })));
+                downstream.through(at -> {
+                  path.observer()
+                      .filter(any -> at.isReachable())
+                      .ifPresent(observer -> observer.resumes(made));
+                  return at;
+                })));
   }
 
   private void recover(Publisher made, Path failed, Downstream downstream) {
@@ -76,10 +75,9 @@ record ErrorOperators(Subscription subscription) {
           made.lastArgument().ifPresent(value -> downstream.next(value, failed));
       case RESUME ->
           made.lastArgument()
-              .ifPresent(
-                  code ->
-                      subscription.to(
-                          failed.run(code, List.of(AbstractValue.opaque())), failed, downstream));
+              .ifPresent(code ->
+                  subscription.to(
+                      failed.run(code, List.of(AbstractValue.opaque())), failed, downstream));
       default -> {
         runCode(made, failed);
         downstream.empty(failed);
@@ -117,9 +115,8 @@ record ErrorOperators(Subscription subscription) {
     List<Path> ends = new ArrayList<>();
     List<Raised> raised =
         path.engine()
-            .attempt(
-                engine ->
-                    subscription.to(upstream, path.with(engine), keeping(signals, ends, path)));
+            .attempt(engine ->
+                subscription.to(upstream, path.with(engine), keeping(signals, ends, path)));
     path.observer().ifPresent(observer -> observer.handles(made, path.state(), since));
     signals.forEach(signal -> signal.accept(downstream));
     path.meet(ends);

@@ -26,11 +26,10 @@ final class Gathering implements Downstream {
 
   /** Returns a downstream that also tells this gathering where the signals come from. */
   Downstream watching(Downstream downstream) {
-    return downstream.through(
-        path -> {
-          note(path);
-          return path;
-        });
+    return downstream.through(path -> {
+      note(path);
+      return path;
+    });
   }
 
   private void note(Path path) {

@@ -125,14 +125,13 @@ public record Publisher(
         isPublisher(object.type())
             ? object.attribute(OPERATOR).flatMap(AbstractValue::text)
             : Optional.empty();
-    return operator.map(
-        method ->
-            new Publisher(
-                method,
-                object.attribute(UPSTREAM),
-                object.arguments(),
-                object.type().is(FLUX),
-                object.creation().orElseThrow()));
+    return operator.map(method ->
+        new Publisher(
+            method,
+            object.attribute(UPSTREAM),
+            object.arguments(),
+            object.type().is(FLUX),
+            object.creation().orElseThrow()));
   }
 
   /** Returns whether {@code value} can be a publisher of Reactor. */

@@ -136,13 +136,12 @@ public final class ReactiveSemantics implements LibrarySemantics, PublisherSourc
         Path.of(invocation).mapContext(context -> context.entering(Optional.of(invocation.site())));
     List<Raised> raised =
         path.engine()
-            .attempt(
-                engine ->
-                    subscription(invocation)
-                        .to(
-                            invocation.receiver().orElseThrow(),
-                            path.with(engine),
-                            consumer(invocation)));
+            .attempt(engine ->
+                subscription(invocation)
+                    .to(
+                        invocation.receiver().orElseThrow(),
+                        path.with(engine),
+                        consumer(invocation)));
     List<Path> ends = new ArrayList<>(List.of(path.fork()));
     for (Raised each : raised) {
       Path failed = path.with(each.state());
@@ -156,15 +155,14 @@ public final class ReactiveSemantics implements LibrarySemantics, PublisherSourc
 
   private static Downstream consumer(Invocation invocation) {
     Downstream consumer = (element, at) -> runArgument(0, List.of(element), invocation, at);
-    return consumer.through(
-        at -> {
-          if (at.context().filter(ElementContext::asynchronous).isPresent()) {
-            ElementContext.around(invocation.frame())
-                .flatMap(ElementContext::observer)
-                .ifPresent(observer -> observer.forks(invocation.site()));
-          }
-          return at;
-        });
+    return consumer.through(at -> {
+      if (at.context().filter(ElementContext::asynchronous).isPresent()) {
+        ElementContext.around(invocation.frame())
+            .flatMap(ElementContext::observer)
+            .ifPresent(observer -> observer.forks(invocation.site()));
+      }
+      return at;
+    });
   }
 
   private static void runArgument(

@@ -62,18 +62,16 @@ final class SharedChains implements PublisherSource {
             .argument(0)
             .filter(any -> origin.operator().equals(SHARED))
             .flatMap(AbstractValue::text)
-            .map(
-                index ->
-                    path.at(Path.Place.ELSEWHERE)
-                        .withContext(arrived.get(Integer.parseInt(index)).passing(path).context()));
-    passing.ifPresent(
-        at -> {
-          if (at.place() != Path.Place.OUT_OF_VIEW) {
-            at.observer().ifPresent(ChainObserver::isSubscribed);
-          }
-          at.mayFail();
-          subscription.one(origin.arguments().get(1), origin.site(), at, downstream);
-        });
+            .map(index ->
+                path.at(Path.Place.ELSEWHERE)
+                    .withContext(arrived.get(Integer.parseInt(index)).passing(path).context()));
+    passing.ifPresent(at -> {
+      if (at.place() != Path.Place.OUT_OF_VIEW) {
+        at.observer().ifPresent(ChainObserver::isSubscribed);
+      }
+      at.mayFail();
+      subscription.one(origin.arguments().get(1), origin.site(), at, downstream);
+    });
     return passing.isPresent();
   }
 }

@@ -89,9 +89,7 @@ record ChainDescription(Reception reception, List<TracedStep> work) {
     return step.task()
         .map(Fork::site)
         .filter(reception.tasks::contains)
-        .filter(
-            task ->
-                !reception.trace.has(
-                    wait -> wait.is(Operation.Basic.WAIT) && wait.id() > step.id()));
+        .filter(task ->
+            !reception.trace.has(wait -> wait.is(Operation.Basic.WAIT) && wait.id() > step.id()));
   }
 }

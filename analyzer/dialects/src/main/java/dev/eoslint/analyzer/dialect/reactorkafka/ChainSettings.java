@@ -50,28 +50,26 @@ record ChainSettings(Reception reception, JavaProject project, List<TracedStep> 
             && reception
                 .source
                 .consumer()
-                .filter(
-                    consumer ->
-                        !consumer.keepsPositions()
-                            && consumer.configs().stream()
-                                .noneMatch(config -> config.mentions(Options.AUTO_COMMIT)))
+                .filter(consumer ->
+                    !consumer.keepsPositions()
+                        && consumer.configs().stream()
+                            .noneMatch(config -> config.mentions(Options.AUTO_COMMIT)))
                 .isPresent()
             && !project.mentions("doOnConsumer", "sendOffsets")
             && (!project.mentions("receiverOffset") || !project.mentions("acknowledge", "commit"));
     return Optional.of(reception.source.site())
         .filter(any -> certain && (!work.isEmpty() || reception.hasUnseenWork()))
-        .map(
-            receive ->
-                new DeliveryHazard.AcknowledgmentMismatch(
-                    receive,
-                    "manual",
-                    true,
-                    Optional.empty(),
-                    false,
-                    Explanation.of(
-                        "The records of receive() are never acknowledged, so their offsets are never committed.",
-                        "After a restart or rebalance, the receiver processes all records again or skips to the end of the topic.",
-                        "Call receiverOffset().acknowledge() after each record has been processed.")));
+        .map(receive ->
+            new DeliveryHazard.AcknowledgmentMismatch(
+                receive,
+                "manual",
+                true,
+                Optional.empty(),
+                false,
+                Explanation.of(
+                    "The records of receive() are never acknowledged, so their offsets are never committed.",
+                    "After a restart or rebalance, the receiver processes all records again or skips to the end of the topic.",
+                    "Call receiverOffset().acknowledge() after each record has been processed.")));
   }
 
   private Optional<DeliveryHazard> autoAcknowledged() {
@@ -80,15 +78,14 @@ record ChainSettings(Reception reception, JavaProject project, List<TracedStep> 
         .findFirst()
         .map(TracedStep::site)
         .or(this::waitBeforeUnseenWork)
-        .map(
-            site ->
-                EvidentHarms.acknowledgedEarly(
-                    reception.source.site(),
-                    site,
-                    Explanation.of(
-                        "receiveAutoAck() acknowledges records when it has emitted them, before their asynchronous processing is done.",
-                        ChainDescription.LOST,
-                        "Use receive(), and " + ChainDescription.ACKNOWLEDGE_LAST)));
+        .map(site ->
+            EvidentHarms.acknowledgedEarly(
+                reception.source.site(),
+                site,
+                Explanation.of(
+                    "receiveAutoAck() acknowledges records when it has emitted them, before their asynchronous processing is done.",
+                    ChainDescription.LOST,
+                    "Use receive(), and " + ChainDescription.ACKNOWLEDGE_LAST)));
   }
 
   /**
@@ -113,30 +110,25 @@ record ChainSettings(Reception reception, JavaProject project, List<TracedStep> 
 
   private Optional<DeliveryHazard> uncheckedResult() {
     return reception.outputs.stream()
-        .filter(
-            output ->
-                output.reportsFailure().equals(Optional.of(false))
-                    && output.transaction().isEmpty())
-        .filter(
-            output ->
-                !CalledNames.in(output.step().frame().type().declaration()).contains("exception")
-                    && project
-                        .typesMentioning("SenderResult")
-                        .noneMatch(
-                            type -> CalledNames.in(type.declaration()).contains("exception")))
+        .filter(output ->
+            output.reportsFailure().equals(Optional.of(false)) && output.transaction().isEmpty())
+        .filter(output ->
+            !CalledNames.in(output.step().frame().type().declaration()).contains("exception")
+                && project
+                    .typesMentioning("SenderResult")
+                    .noneMatch(type -> CalledNames.in(type.declaration()).contains("exception")))
         .findFirst()
-        .map(
-            output ->
-                EvidentHarms.unconfirmed(
-                    output.step().site(),
-                    output.step().topic(),
-                    reception.source.site(),
-                    false,
-                    output.step().frame().path(),
-                    Explanation.of(
-                        Explanation.SEND
-                            + " can fail unnoticed: stopOnError is false, and nothing reads the result's exception.",
-                        "The input record is acknowledged although its output is lost.",
-                        "Remove stopOnError(false).")));
+        .map(output ->
+            EvidentHarms.unconfirmed(
+                output.step().site(),
+                output.step().topic(),
+                reception.source.site(),
+                false,
+                output.step().frame().path(),
+                Explanation.of(
+                    Explanation.SEND
+                        + " can fail unnoticed: stopOnError is false, and nothing reads the result's exception.",
+                    "The input record is acknowledged although its output is lost.",
+                    "Remove stopOnError(false).")));
   }
 }

@@ -98,11 +98,10 @@ final class Clients {
     ClientFact consumer = fact(ClientRole.CONSUMER, options, call);
     state
         .attribute(options, Options.TOPICS)
-        .ifPresent(
-            topics -> {
-              consumer.markSubscribing();
-              addTopics(topics, consumer, state);
-            });
+        .ifPresent(topics -> {
+          consumer.markSubscribing();
+          addTopics(topics, consumer, state);
+        });
     state
         .attribute(options, Options.PARTITIONS)
         .ifPresent(partitions -> addTopics(partitions, consumer, state));
@@ -118,20 +117,17 @@ final class Clients {
   private static boolean seeks(AbstractValue listener, State state) {
     return state
         .object(listener, Closure.class)
-        .map(
-            closure ->
-                CalledNames.in(closure.in().declaration()).stream()
-                    .anyMatch(name -> name.startsWith("seek")))
+        .map(closure ->
+            CalledNames.in(closure.in().declaration()).stream()
+                .anyMatch(name -> name.startsWith("seek")))
         .orElse(true);
   }
 
   private static void addTopics(AbstractValue collection, ClientFact consumer, State state) {
     Optional<Sequence> known = state.object(collection, Sequence.class);
-    known.ifPresent(
-        all ->
-            all.elements()
-                .forEach(
-                    element -> consumer.addTopic(KafkaClientSemantics.topicOf(element, state))));
+    known.ifPresent(all ->
+        all.elements()
+            .forEach(element -> consumer.addTopic(KafkaClientSemantics.topicOf(element, state))));
     if (known.filter(Sequence::complete).isEmpty()) {
       consumer.addTopic(Value.unknown());
     }

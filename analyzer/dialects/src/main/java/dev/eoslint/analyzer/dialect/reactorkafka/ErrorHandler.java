@@ -66,11 +66,10 @@ record ErrorHandler(String operator, ChainWork chain, Site function, Kind kind) 
             ? block.statements()
             : List.of(lambda.body());
     return statements.stream()
-        .allMatch(
-            statement ->
-                (statement instanceof Statement.Return exit && exit.value().isPresent())
-                    ? isInert(exit.value().get(), lambda, function.in())
-                    : InertCode.is(statement, function.in()));
+        .allMatch(statement ->
+            (statement instanceof Statement.Return exit && exit.value().isPresent())
+                ? isInert(exit.value().get(), lambda, function.in())
+                : InertCode.is(statement, function.in()));
   }
 
   /** A result made from the exception, or a constant, may tell a later operator of the failure. */

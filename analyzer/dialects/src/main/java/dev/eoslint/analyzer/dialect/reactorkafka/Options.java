@@ -80,22 +80,20 @@ final class Options {
 
   /** Says that the result of the statement {@code call} is not used. */
   void dropped(Site call) {
-    guarantees.forEach(
-        (site, name) -> {
-          if (site.startLine() == call.startLine()
-              && site.startColumn() == call.startColumn()
-              && call.contains(site)
-              && chained.contains(call)) {
-            facts.addHazard(
-                new DeliveryHazard.IneffectiveSetting(
-                    site,
-                    Explanation.of(
-                        "The call that sets %s has no effect: its result is not used."
-                            .formatted(name),
-                        "Options are immutable, and each method returns a changed copy.",
-                        "Assign the result, and create the client from it.")));
-          }
-        });
+    guarantees.forEach((site, name) -> {
+      if (site.startLine() == call.startLine()
+          && site.startColumn() == call.startColumn()
+          && call.contains(site)
+          && chained.contains(call)) {
+        facts.addHazard(
+            new DeliveryHazard.IneffectiveSetting(
+                site,
+                Explanation.of(
+                    "The call that sets %s has no effect: its result is not used.".formatted(name),
+                    "Options are immutable, and each method returns a changed copy.",
+                    "Assign the result, and create the client from it.")));
+      }
+    });
   }
 
   AbstractValue call(Invocation call) {
@@ -135,11 +133,8 @@ final class Options {
   private static ConfigMap initial(Invocation call) {
     ConfigMap map =
         call.argument(0)
-            .map(
-                given ->
-                    call.state()
-                        .object(given, ConfigMap.class)
-                        .orElseGet(() -> ConfigMap.unknown()))
+            .map(given ->
+                call.state().object(given, ConfigMap.class).orElseGet(() -> ConfigMap.unknown()))
             .orElseGet(() -> ConfigMap.empty().beginningAt(call.site()));
     return call.isOn(ReactorKafkaTypes.RECEIVER_OPTIONS) ? map.without(AUTO_COMMIT) : map;
   }

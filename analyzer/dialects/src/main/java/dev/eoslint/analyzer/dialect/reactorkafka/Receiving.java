@@ -146,27 +146,23 @@ final class Receiving implements LibrarySemantics, PublisherSource {
         .subscriber()
         .method()
         .map(method -> FlowFacts.origin(Flow.Kind.LOOP, framework, method))
-        .orElseGet(
-            () ->
-                new Flow.Origin(
-                    Flow.Kind.LOOP,
-                    framework,
-                    type.qualifiedName(),
-                    type.displayName(),
-                    source.site()));
+        .orElseGet(() ->
+            new Flow.Origin(
+                Flow.Kind.LOOP,
+                framework,
+                type.qualifiedName(),
+                type.displayName(),
+                source.site()));
   }
 
   private void acknowledge(Site site, State state, Frame frame) {
     Reception.around(frame)
-        .ifPresent(
-            reception ->
-                reception.acknowledgments.add(
-                    new Reception.Acknowledgment(
-                        facts
-                            .trace()
-                            .add(Operation.Basic.ACKNOWLEDGE, site, List.of(), state, frame),
-                        frame,
-                        ElementContext.around(frame).orElseThrow())));
+        .ifPresent(reception ->
+            reception.acknowledgments.add(
+                new Reception.Acknowledgment(
+                    facts.trace().add(Operation.Basic.ACKNOWLEDGE, site, List.of(), state, frame),
+                    frame,
+                    ElementContext.around(frame).orElseThrow())));
   }
 
   @Override
@@ -290,11 +286,10 @@ final class Receiving implements LibrarySemantics, PublisherSource {
             .flatMap(method -> method.declaration().annotations().stream())
             .anyMatch(annotation -> annotation.simpleName().equals("Bean"))
         && receptions.stream()
-            .anyMatch(
-                other ->
-                    other.hasSubscriber()
-                        && !other.flow.equals(reception.flow)
-                        && other.source.site().equals(reception.source.site()));
+            .anyMatch(other ->
+                other.hasSubscriber()
+                    && !other.flow.equals(reception.flow)
+                    && other.source.site().equals(reception.source.site()));
   }
 
   /** Only the organization matters, which the folders below the source root spell. */

@@ -117,11 +117,10 @@ final class Reception implements ChainObserver {
   /** Returns the sends and effects for a record, without those that deal with its failure. */
   List<TracedStep> work() {
     return trace
-        .steps(
-            step ->
-                step.isWork()
-                    && !step.frame().handlesException()
-                    && around(step.frame()).filter(this::equals).isPresent())
+        .steps(step ->
+            step.isWork()
+                && !step.frame().handlesException()
+                && around(step.frame()).filter(this::equals).isPresent())
         .toList();
   }
 

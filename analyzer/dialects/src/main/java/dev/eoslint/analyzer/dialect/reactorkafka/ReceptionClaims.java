@@ -27,15 +27,14 @@ record ReceptionClaims(
     } else {
       stateFailure(flow, receive);
     }
-    reception.commits.forEach(
-        (commit, inTurn) -> {
-          if (!inTurn) {
-            open(
-                commit,
-                "This commit can be skipped, follow a failure, or run while another poll is processed.",
-                "Append the commit to the sends of each poll, inside concatMap().");
-          }
-        });
+    reception.commits.forEach((commit, inTurn) -> {
+      if (!inTurn) {
+        open(
+            commit,
+            "This commit can be skipped, follow a failure, or run while another poll is processed.",
+            "Append the commit to the sends of each poll, inside concatMap().");
+      }
+    });
     reception.outputs.forEach(output -> stateOutput(flow, output));
     for (DeliveryHazard hazard : hazards) {
       // The verdicts read the other hazards themselves, or through the claim on failures.
@@ -44,41 +43,37 @@ record ReceptionClaims(
         hazard
             .explanation()
             .message()
-            .ifPresent(
-                text ->
-                    flow.note(
-                        Grounds.broken(
-                            Grounds.Harm.LOSS,
-                            hazard.site(),
-                            text.replace(Explanation.SEND, "A send"))));
+            .ifPresent(text ->
+                flow.note(
+                    Grounds.broken(
+                        Grounds.Harm.LOSS,
+                        hazard.site(),
+                        text.replace(Explanation.SEND, "A send"))));
       }
     }
-    reception.deliberateAborts.forEach(
-        abort ->
-            open(
-                abort,
-                "The chain may go on after this abort, and the receiver does not seek back.",
-                "Signal an error after the abort, and resubscribe."));
-    reception.sharing.forEach(
-        (site, operator) ->
-            open(
-                site,
-                "%s() goes on receiving while a subscriber is missing or has failed."
-                    .formatted(operator),
-                "Give each subscriber a receiver of its own, or review the chain manually."));
+    reception.deliberateAborts.forEach(abort ->
+        open(
+            abort,
+            "The chain may go on after this abort, and the receiver does not seek back.",
+            "Signal an error after the abort, and resubscribe."));
+    reception.sharing.forEach((site, operator) ->
+        open(
+            site,
+            "%s() goes on receiving while a subscriber is missing or has failed."
+                .formatted(operator),
+            "Give each subscriber a receiver of its own, or review the chain manually."));
     if (!reception.hasSubscriber()) {
       open(
           receive,
           "The chain leaves the analyzed code before anything subscribes to it.",
           "Subscribe where the chain is built, or review the rest of it manually.");
     }
-    reception.unknownOperators.forEach(
-        (site, operator) ->
-            open(
-                site,
-                "It is not known which records %s() lets through, or in which order."
-                    .formatted(operator),
-                "Review the chain manually."));
+    reception.unknownOperators.forEach((site, operator) ->
+        open(
+            site,
+            "It is not known which records %s() lets through, or in which order."
+                .formatted(operator),
+            "Review the chain manually."));
   }
 
   private void stateCommit(FlowFact flow, Site receive) {
@@ -96,34 +91,31 @@ record ReceptionClaims(
         reception.awaited.keySet().stream()
             .findFirst()
             .filter(any -> hazards.isEmpty())
-            .ifPresent(
-                function ->
-                    open(
-                        function,
-                        "The receiver does not wait for asynchronous processing before it acknowledges.",
-                        "Use receive() and acknowledge after processing."));
+            .ifPresent(function ->
+                open(
+                    function,
+                    "The receiver does not wait for asynchronous processing before it acknowledges.",
+                    "Use receive() and acknowledge after processing."));
       }
       case MANUAL ->
           reception.acknowledgments.stream()
               .filter(ack -> !ack.frame().handlesException())
               .findFirst()
-              .ifPresent(
-                  ack -> {
-                    flow.state(
-                        Claim.Commit.AFTER_PROCESSING,
-                        ack.step().site(),
-                        "The chain acknowledges each record.");
-                    doubtAcknowledgments();
-                  });
+              .ifPresent(ack -> {
+                flow.state(
+                    Claim.Commit.AFTER_PROCESSING,
+                    ack.step().site(),
+                    "The chain acknowledges each record.");
+                doubtAcknowledgments();
+              });
       case EXACTLY_ONCE ->
           reception.commits.keySet().stream()
               .findFirst()
-              .ifPresent(
-                  commit ->
-                      flow.state(
-                          Claim.Commit.IN_TRANSACTION,
-                          receive,
-                          "receiveExactlyOnce() adds the offsets of each poll to the transaction that the chain commits."));
+              .ifPresent(commit ->
+                  flow.state(
+                      Claim.Commit.IN_TRANSACTION,
+                      receive,
+                      "receiveExactlyOnce() adds the offsets of each poll to the transaction that the chain commits."));
     }
   }
 
@@ -150,31 +142,28 @@ record ReceptionClaims(
     reception.outputs.stream()
         .filter(output -> output.merged() && !reception.source.defersCommits())
         .findFirst()
-        .ifPresent(
-            output ->
-                open(
-                    output.step().site(),
-                    "Sends to different partitions complete in any order, so their records may be acknowledged out of order.",
-                    "Set maxDeferredCommits() on the ReceiverOptions."));
+        .ifPresent(output ->
+            open(
+                output.step().site(),
+                "Sends to different partitions complete in any order, so their records may be acknowledged out of order.",
+                "Set maxDeferredCommits() on the ReceiverOptions."));
   }
 
   private void stateFailure(FlowFact flow, Site receive) {
     reception.forks.stream()
         .findFirst()
         .filter(any -> hazards.isEmpty())
-        .ifPresent(
-            fork ->
-                open(
-                    fork,
-                    "The chain does not wait for this subscription and does not see its failure.",
-                    "Return its publisher from concatMap()."));
+        .ifPresent(fork ->
+            open(
+                fork,
+                "The chain does not wait for this subscription and does not see its failure.",
+                "Return its publisher from concatMap()."));
     Optional<Site> abort = transactions.skippingAbort();
     Optional<ErrorHandler> ending =
         reception.handlers.values().stream()
-            .filter(
-                handler ->
-                    handler.operator().equals("onErrorContinue")
-                        || reception.resuming.contains(handler.chain().code()))
+            .filter(handler ->
+                handler.operator().equals("onErrorContinue")
+                    || reception.resuming.contains(handler.chain().code()))
             .findFirst();
     Optional<ProvenHarm> swallowed =
         hazards.stream()

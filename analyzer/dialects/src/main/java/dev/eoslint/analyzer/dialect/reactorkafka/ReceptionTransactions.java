@@ -44,19 +44,18 @@ record ReceptionTransactions(Reception reception, FactCollector facts, JavaProje
                   "Inside the concatMap() over the polls, append transactionManager.commit() to the sends of each poll.")));
     }
     skippingAbort()
-        .ifPresent(
-            abort ->
-                facts.see(
-                    new PollingFault(
-                        PollingFault.Kind.POLLS_ON_AFTER_ABORT,
-                        abort,
-                        receive,
-                        List.of(),
-                        Explanation.of(
-                            "The chain goes on with the next records after abort(), and the receiver does not seek back.",
-                            "The next transaction commits past the aborted records, so they are lost.",
-                            "Pass the error on with abort().then(Mono.error(error)), and resubscribe with retryWhen()."),
-                        /* afterCommit= */ false)));
+        .ifPresent(abort ->
+            facts.see(
+                new PollingFault(
+                    PollingFault.Kind.POLLS_ON_AFTER_ABORT,
+                    abort,
+                    receive,
+                    List.of(),
+                    Explanation.of(
+                        "The chain goes on with the next records after abort(), and the receiver does not seek back.",
+                        "The next transaction commits past the aborted records, so they are lost.",
+                        "Pass the error on with abort().then(Mono.error(error)), and resubscribe with retryWhen()."),
+                    /* afterCommit= */ false)));
   }
 
   /**
@@ -69,21 +68,17 @@ record ReceptionTransactions(Reception reception, FactCollector facts, JavaProje
       return Optional.empty();
     }
     return reception.aborts.entrySet().stream()
-        .filter(
-            abort ->
-                reception.handlers.values().stream()
-                    .anyMatch(
-                        handler ->
-                            handler.function().equals(abort.getValue())
-                                && reception.resuming.contains(handler.chain().code())))
-        .filter(
-            abort ->
-                !reception.trace.has(
-                    step ->
-                        step.isWork()
-                            && step.frame()
-                                .scopes()
-                                .contains(new Frame.ExceptionHandler(abort.getValue()))))
+        .filter(abort ->
+            reception.handlers.values().stream()
+                .anyMatch(handler ->
+                    handler.function().equals(abort.getValue())
+                        && reception.resuming.contains(handler.chain().code())))
+        .filter(abort ->
+            !reception.trace.has(step ->
+                step.isWork()
+                    && step.frame()
+                        .scopes()
+                        .contains(new Frame.ExceptionHandler(abort.getValue()))))
         .map(Map.Entry::getKey)
         .findFirst();
   }

@@ -124,20 +124,18 @@ final class SenderTransactions implements ThirdPartySemantics, PublisherSource {
     clients
         .of(sender)
         .filter(clients::isSingleton)
-        .ifPresent(
-            producer ->
-                Handlers.threads(methods.get(0))
-                    .ifPresent(
-                        threads ->
-                            facts.see(
-                                new ConcurrentTransaction(
-                                    call.site(),
-                                    threads,
-                                    methods.get(0).declaration().nameSite(),
-                                    Optional.of(producer.creation()),
-                                    frame.path(),
-                                    Explanation.ofFix(
-                                        "Pass the records of all callers through one sink to a single sendTransactionally().")))));
+        .ifPresent(producer ->
+            Handlers.threads(methods.get(0))
+                .ifPresent(threads ->
+                    facts.see(
+                        new ConcurrentTransaction(
+                            call.site(),
+                            threads,
+                            methods.get(0).declaration().nameSite(),
+                            Optional.of(producer.creation()),
+                            frame.path(),
+                            Explanation.ofFix(
+                                "Pass the records of all callers through one sink to a single sendTransactionally().")))));
   }
 
   /**
@@ -177,12 +175,11 @@ final class SenderTransactions implements ThirdPartySemantics, PublisherSource {
       reception.ifPresent(each -> each.aborts.put(origin.site(), handler));
     }
     downstream.empty(
-        path.mapContext(
-                context ->
-                    context.withScopes(
-                        context.scopes().stream()
-                            .filter(scope -> !(scope instanceof ScopeFact))
-                            .toList()))
+        path.mapContext(context ->
+                context.withScopes(
+                    context.scopes().stream()
+                        .filter(scope -> !(scope instanceof ScopeFact))
+                        .toList()))
             .elsewhere());
   }
 }

@@ -97,16 +97,12 @@ record Sending(FactCollector facts, Clients clients, SenderTransactions transact
     return outbound
         .attribute(SenderTransactions.SENDER)
         .filter(any -> call.method().equals("send"))
-        .map(
-            sender ->
-                outbound(
-                    sender,
-                    Publisher.origin(
-                        "when",
-                        List.of(before.orElseThrow(), send(SEND, sender, call)),
-                        false,
-                        call),
-                    call));
+        .map(sender ->
+            outbound(
+                sender,
+                Publisher.origin(
+                    "when", List.of(before.orElseThrow(), send(SEND, sender, call)), false, call),
+                call));
   }
 
   private static AbstractValue outbound(
@@ -140,9 +136,8 @@ record Sending(FactCollector facts, Clients clients, SenderTransactions transact
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
     Publisher.originOf(result, state)
         .filter(origin -> SENDS.contains(origin.operator()) && call.contains(origin.site()))
-        .ifPresent(
-            send ->
-                facts.addHazard(new DeliveryHazard.UnsubscribedSend(send.site(), frame.path())));
+        .ifPresent(send ->
+            facts.addHazard(new DeliveryHazard.UnsubscribedSend(send.site(), frame.path())));
   }
 
   @Override
@@ -262,11 +257,9 @@ record Sending(FactCollector facts, Clients clients, SenderTransactions transact
             .map(flag -> flag.text().map(Boolean::parseBoolean))
             .orElseGet(() -> Optional.of(true));
     Reception.around(frame)
-        .ifPresent(
-            reception ->
-                reception.outputs.add(
-                    new Reception.Output(
-                        step, producer, open.filter(any -> !foreign), stops, merged)));
+        .ifPresent(reception ->
+            reception.outputs.add(
+                new Reception.Output(step, producer, open.filter(any -> !foreign), stops, merged)));
     path.mayFail();
     Map<String, AbstractValue> result = new LinkedHashMap<>();
     state

@@ -38,15 +38,13 @@ record ClientUse(
     List<ClientConfig> unknown = List.of(ClientConfig.unknown(ClientRole.CONSUMER));
     facts
         .pipelines()
-        .forEach(
-            each ->
-                users.put(each.consumer().map(ClientFact::creation).orElse(each.entry()), unknown));
+        .forEach(each ->
+            users.put(each.consumer().map(ClientFact::creation).orElse(each.entry()), unknown));
     facts
         .loops()
         .loops()
-        .forEach(
-            each ->
-                users.put(each.consumer().map(ClientFact::creation).orElse(each.poll()), unknown));
+        .forEach(each ->
+            users.put(each.consumer().map(ClientFact::creation).orElse(each.poll()), unknown));
     List<ClientFact> consumers = facts.consumers();
     for (ClientFact consumer : consumers) {
       if (consumer.readsRecords()
@@ -67,9 +65,8 @@ record ClientUse(
             .flatMap(List::stream)
             .flatMap(client -> client.configs().stream())
             .flatMap(config -> config.settings().stream())
-            .flatMap(
-                setting ->
-                    Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()))
+            .flatMap(setting ->
+                Stream.concat(Stream.of(setting.site()), setting.value().origins().stream()))
             .collect(Collectors.toSet()),
         !facts.plainSends().isEmpty()
             || facts.scopes().stream()

@@ -61,10 +61,8 @@ final class Definitions {
 
   Stream<Site> constantIdsInCode() {
     return inCode(UnusedSettings.TRANSACTIONAL_ID)
-        .filter(
-            id ->
-                id.site().isInCode()
-                    && id.value().text().filter(text -> !text.isBlank()).isPresent())
+        .filter(id ->
+            id.site().isInCode() && id.value().text().filter(text -> !text.isBlank()).isPresent())
         .map(Setting::site);
   }
 
@@ -94,22 +92,17 @@ final class Definitions {
         read.stream(),
         search
             .filesWith(key, anySpelling)
-            .filter(
-                file ->
-                    !Environments.isDevelopmentFile(file)
-                        && read.stream().noneMatch(each -> each.site().file().equals(file)))
+            .filter(file ->
+                !Environments.isDevelopmentFile(file)
+                    && read.stream().noneMatch(each -> each.site().file().equals(file)))
             .map(file -> unknown(key, Site.startOf(file))));
   }
 
   private Stream<Setting> inCode(String key) {
     // A table of keys can hold a sentence about each.
     return expressionsNaming(key, (code, type) -> inExpression(key, code, type))
-        .filter(
-            each ->
-                each.value()
-                    .text()
-                    .filter(text -> text.strip().split(" ", -1).length > 2)
-                    .isEmpty());
+        .filter(each ->
+            each.value().text().filter(text -> text.strip().split(" ", -1).length > 2).isEmpty());
   }
 
   /** Reads each expression of the files that have the key, or a constant for it. */
@@ -125,16 +118,11 @@ final class Definitions {
             .toList();
     Stream<SourceFile> usingConstants =
         typesIn(naming.stream())
-            .flatMap(
-                type ->
-                    type.declaration().fields().stream()
-                        .filter(
-                            field ->
-                                field
-                                    .initialiser()
-                                    .filter(value -> spells(key, value, type))
-                                    .isPresent())
-                        .flatMap(field -> project.filesContaining(field.name()).stream()));
+            .flatMap(type ->
+                type.declaration().fields().stream()
+                    .filter(field ->
+                        field.initialiser().filter(value -> spells(key, value, type)).isPresent())
+                    .flatMap(field -> project.filesContaining(field.name()).stream()));
     return typesIn(
             Stream.concat(naming.stream(), usingConstants)
                 .filter(file -> !file.isInLibrary())

@@ -55,12 +55,11 @@ final class KeySearch {
             .filter(each -> each.hasTransaction() && each.consumer().isEmpty() && created.isEmpty())
             .map(PipelineFact::entry)
             .distinct()
-            .map(
-                poll ->
-                    new ClientFact(
-                        poll,
-                        Framework.KAFKA_CLIENTS,
-                        List.of(ClientConfig.unknown(ClientRole.CONSUMER))));
+            .map(poll ->
+                new ClientFact(
+                    poll,
+                    Framework.KAFKA_CLIENTS,
+                    List.of(ClientConfig.unknown(ClientRole.CONSUMER))));
     for (ClientFact consumer : Stream.concat(created.stream(), unseen).toList()) {
       if (use.users().containsKey(consumer.creation()) && !paired.contains(consumer.creation())) {
         assume(consumer, AUTO_COMMIT, "true");
@@ -82,13 +81,12 @@ final class KeySearch {
     // A plain producer beside it, as for metrics, says nothing about the id.
     return transacts
         && facts.producers().stream()
-            .allMatch(
-                producer ->
-                    isLost(producer, UnusedSettings.TRANSACTIONAL_ID)
-                        || (producer.identities().isEmpty()
-                            && facts.scopes().stream()
-                                .flatMap(scope -> scope.producer().stream())
-                                .noneMatch(producer::isSameClient)));
+            .allMatch(producer ->
+                isLost(producer, UnusedSettings.TRANSACTIONAL_ID)
+                    || (producer.identities().isEmpty()
+                        && facts.scopes().stream()
+                            .flatMap(scope -> scope.producer().stream())
+                            .noneMatch(producer::isSameClient)));
   }
 
   private void assume(ClientFact consumer, String key, String byDefault) {
@@ -97,9 +95,8 @@ final class KeySearch {
     }
     List<Setting> all = definitions.of(key);
     if (!all.stream()
-            .allMatch(
-                each ->
-                    each.value().textByDefault().filter(byDefault::equalsIgnoreCase).isPresent())
+            .allMatch(each ->
+                each.value().textByDefault().filter(byDefault::equalsIgnoreCase).isPresent())
         || (key.equals(ISOLATION) && asksForCommittedRecords())
         || restatements.hasBuilderStepFor(key)) {
       return;
@@ -196,14 +193,12 @@ final class KeySearch {
       all.stream()
           .filter(UnusedSettings::isTransactionalId)
           .filter(this::isStray)
-          .filter(
-              id ->
-                  filesCount
-                      || restatements.run().stream()
-                          .anyMatch(method -> method.declaration().site().contains(id.site())))
-          .map(
-              id ->
-                  new Setting(id.key(), LostValues.asDefault(id), id.site(), id.spelling(), false))
+          .filter(id ->
+              filesCount
+                  || restatements.run().stream()
+                      .anyMatch(method -> method.declaration().site().contains(id.site())))
+          .map(id ->
+              new Setting(id.key(), LostValues.asDefault(id), id.site(), id.spelling(), false))
           .forEach(id -> module.facts().addProducer(alone(ClientRole.PRODUCER, id)));
     }
   }
@@ -225,18 +220,16 @@ final class KeySearch {
    */
   private static boolean isLost(ClientFact client, String key) {
     return client.configs().stream()
-        .allMatch(
-            config ->
-                config.naming().isEmpty()
-                    && config
-                        .lastSetting(key)
-                        .map(
-                            setting ->
-                                setting.value() instanceof Value.Unknown
-                                    || (config.role() == ClientRole.CONSUMER
-                                        && setting.value() instanceof Value.External variable
-                                        && variable.defaultValue().isEmpty()))
-                        .orElse(!config.complete() && config.unreadSource().isEmpty()));
+        .allMatch(config ->
+            config.naming().isEmpty()
+                && config
+                    .lastSetting(key)
+                    .map(setting ->
+                        setting.value() instanceof Value.Unknown
+                            || (config.role() == ClientRole.CONSUMER
+                                && setting.value() instanceof Value.External variable
+                                && variable.defaultValue().isEmpty()))
+                    .orElse(!config.complete() && config.unreadSource().isEmpty()));
   }
 
   /**

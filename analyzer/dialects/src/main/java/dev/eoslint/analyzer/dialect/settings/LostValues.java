@@ -29,14 +29,11 @@ record LostValues(Definitions definitions) {
   void assumeIn(ClientFact client) {
     client.replaceIdentities(
         client.identities().stream()
-            .map(
-                id ->
-                    writtenFor(UnusedSettings.TRANSACTIONAL_ID, id.value(), id.site())
-                        .map(
-                            value ->
-                                new TransactionalIdentity(value, id.site(), id.prefix())
-                                    .with(id.fencing()))
-                        .orElse(id))
+            .map(id ->
+                writtenFor(UnusedSettings.TRANSACTIONAL_ID, id.value(), id.site())
+                    .map(value ->
+                        new TransactionalIdentity(value, id.site(), id.prefix()).with(id.fencing()))
+                    .orElse(id))
             .toList());
     client.configure(client.configs().stream().map(this::assumed).toList());
   }
@@ -45,19 +42,17 @@ record LostValues(Definitions definitions) {
     List<Setting> found =
         Stream.of(MainSetting.values())
             .flatMap(each -> config.lastSetting(each.key()).stream())
-            .flatMap(
-                lost ->
-                    writtenFor(lost.key(), lost.value(), lost.site()).stream()
-                        .map(
-                            value ->
-                                new Setting(
-                                    lost.key(),
-                                    value,
-                                    lost.site(),
-                                    lost.spelling(),
-                                    lost.conditional(),
-                                    false,
-                                    lost.overridable())))
+            .flatMap(lost ->
+                writtenFor(lost.key(), lost.value(), lost.site()).stream()
+                    .map(value ->
+                        new Setting(
+                            lost.key(),
+                            value,
+                            lost.site(),
+                            lost.spelling(),
+                            lost.conditional(),
+                            false,
+                            lost.overridable())))
             .toList();
     return found.isEmpty() ? config : config.withSettings(found);
   }
@@ -74,12 +69,11 @@ record LostValues(Definitions definitions) {
     return definitions.of(key).stream()
         .filter(each -> each.site().contains(site))
         .findFirst()
-        .filter(
-            each ->
-                each.value()
-                    .textByDefault()
-                    .filter(text -> text.equalsIgnoreCase(MISTAKES.getOrDefault(key, text)))
-                    .isPresent())
+        .filter(each ->
+            each.value()
+                .textByDefault()
+                .filter(text -> text.equalsIgnoreCase(MISTAKES.getOrDefault(key, text)))
+                .isPresent())
         .map(LostValues::asDefault);
   }
 

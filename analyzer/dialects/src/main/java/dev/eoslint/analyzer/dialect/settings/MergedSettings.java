@@ -25,9 +25,8 @@ record MergedSettings(Restatements restatements, List<Setting> known, List<Unuse
     facts.pipelines().stream()
         .filter(PipelineFact::hasTransaction)
         .flatMap(pipeline -> pipeline.consumer().stream())
-        .forEach(
-            consumer ->
-                consumer.configure(consumer.configs().stream().map(this::assumed).toList()));
+        .forEach(consumer ->
+            consumer.configure(consumer.configs().stream().map(this::assumed).toList()));
   }
 
   /** Returns whether code makes the settings itself, and all that is unknown are overrides. */

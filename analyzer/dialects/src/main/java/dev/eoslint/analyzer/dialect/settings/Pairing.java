@@ -76,13 +76,12 @@ final class Pairing {
           factories.contains(consumer) && module.isInLibraryModule(consumer.creation());
       idOf(consumer)
           .or(() -> producerBeside(consumer, consumers, producers).flatMap(Pairing::idOf))
-          .ifPresent(
-              id -> {
-                facts.addConsumer(consumer);
-                facts.see(
-                    AssumedPipeline.class,
-                    model -> new AssumedPipeline(model.consumer(consumer), id, mayBeUnused));
-              });
+          .ifPresent(id -> {
+            facts.addConsumer(consumer);
+            facts.see(
+                AssumedPipeline.class,
+                model -> new AssumedPipeline(model.consumer(consumer), id, mayBeUnused));
+          });
     }
   }
 
@@ -93,10 +92,9 @@ final class Pairing {
   void fillIn(List<ClientFact> all) {
     List<ClientFact> deployed =
         all.stream()
-            .filter(
-                each ->
-                    each.creation().isInCode()
-                        || !Environments.isDevelopmentFile(each.creation().file()))
+            .filter(each ->
+                each.creation().isInCode()
+                    || !Environments.isDevelopmentFile(each.creation().file()))
             .toList();
     List<Site> open = use.openUsers();
     for (Site user : open) {

@@ -40,17 +40,13 @@ record Restatements(Set<MethodSymbol> run) {
   void applyTo(ClientFact client, List<Setting> known) {
     client.configure(
         client.configs().stream()
-            .map(
-                config ->
-                    applyTo(
-                        config,
-                        known,
-                        key ->
-                            !config.complete()
-                                && config
-                                    .lastSetting(key)
-                                    .filter(this::isOutsideMethods)
-                                    .isPresent()))
+            .map(config ->
+                applyTo(
+                    config,
+                    known,
+                    key ->
+                        !config.complete()
+                            && config.lastSetting(key).filter(this::isOutsideMethods).isPresent()))
             .toList());
     List<Setting> ids = client.settings(UnusedSettings.TRANSACTIONAL_ID).toList();
     // The prefix of a Spring factory may have been set apart from its map.
@@ -71,16 +67,14 @@ record Restatements(Set<MethodSymbol> run) {
     return config.withSettings(
         NAMES.keySet().stream()
             .sorted()
-            .filter(
-                key ->
-                    key.equals(UnusedSettings.TRANSACTIONAL_ID)
-                        == (config.role() == ClientRole.PRODUCER))
+            .filter(key ->
+                key.equals(UnusedSettings.TRANSACTIONAL_ID)
+                    == (config.role() == ClientRole.PRODUCER))
             .filter(isOpen)
-            .flatMap(
-                key ->
-                    placeOf(key, known)
-                        .map(site -> new Setting(key, Value.unknown(site), site, key, false))
-                        .stream())
+            .flatMap(key ->
+                placeOf(key, known)
+                    .map(site -> new Setting(key, Value.unknown(site), site, key, false))
+                    .stream())
             .toList());
   }
 
@@ -97,16 +91,14 @@ record Restatements(Set<MethodSymbol> run) {
   Optional<Site> placeOf(String key, List<Setting> known) {
     return run.stream()
         .filter(method -> Site.libraryOf(method.owner().file().path()).isEmpty())
-        .flatMap(
-            method ->
-                method
-                    .find(Expression.Call.class)
-                    .filter(call -> states(key, call, method.owner()))
-                    .filter(
-                        call ->
-                            known.stream()
-                                .filter(setting -> setting.key().equals(key))
-                                .noneMatch(setting -> makes(call, method.owner(), setting))))
+        .flatMap(method ->
+            method
+                .find(Expression.Call.class)
+                .filter(call -> states(key, call, method.owner()))
+                .filter(call ->
+                    known.stream()
+                        .filter(setting -> setting.key().equals(key))
+                        .noneMatch(setting -> makes(call, method.owner(), setting))))
         .map(Expression::site)
         .min(Comparator.naturalOrder());
   }
@@ -163,9 +155,8 @@ record Restatements(Set<MethodSymbol> run) {
             .isPresent()
         || argument
             .lastName()
-            .filter(
-                name ->
-                    name.endsWith("_CONFIG") && isNamedFor(key, name) && !name.contains("INTERVAL"))
+            .filter(name ->
+                name.endsWith("_CONFIG") && isNamedFor(key, name) && !name.contains("INTERVAL"))
             .isPresent();
   }
 

@@ -144,11 +144,10 @@ public final class SettingsDialect implements Dialect {
       }
       return module.configurations().namedSharedFiles().entrySet().stream()
           .map(file -> files.read(file.getKey().name(), file.getValue()))
-          .filter(
-              all ->
-                  all.stream()
-                      .anyMatch(
-                          settings -> settings.config().mentions(UnusedSettings.TRANSACTIONAL_ID)))
+          .filter(all ->
+              all.stream()
+                  .anyMatch(
+                      settings -> settings.config().mentions(UnusedSettings.TRANSACTIONAL_ID)))
           .flatMap(List::stream)
           .toList();
     }
@@ -171,12 +170,11 @@ public final class SettingsDialect implements Dialect {
                   unused.stream().flatMap(map -> map.config().settings().stream()))
               .toList();
       return unused.stream()
-          .map(
-              map ->
-                  new UnusedSettings(
-                      map.site(),
-                      restatements.applyTo(map.config(), known, key -> layers.isHandedOn(map)),
-                      map.isClientFile()))
+          .map(map ->
+              new UnusedSettings(
+                  map.site(),
+                  restatements.applyTo(map.config(), known, key -> layers.isHandedOn(map)),
+                  map.isClientFile()))
           .toList();
     }
 

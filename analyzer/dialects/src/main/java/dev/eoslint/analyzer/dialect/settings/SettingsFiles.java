@@ -79,33 +79,32 @@ record SettingsFiles(ConfigKeys keys) {
   private static List<UnusedSettings> inSections(
       ClientRole role, Map<String, List<Setting>> sections, ConfigFile content) {
     Map<String, UnusedSettings> clients = new TreeMap<>();
-    sections.forEach(
-        (prefix, own) -> {
-          List<String> levels = prefixesOf(prefix);
-          List<Setting> all =
-              levels.stream()
-                  .flatMap(level -> sections.getOrDefault(level, List.of()).stream())
-                  .toList();
-          Optional<Site> first =
-              own.stream()
-                  .filter(
-                      role == ClientRole.CONSUMER
-                          ? UnusedSettings::isOfConsumer
-                          : UnusedSettings::isTransactionalId)
-                  .map(Setting::site)
-                  .findFirst();
-          if (first.isPresent()
-              && UnusedSettings.rolesOf(all, isNamedForKafka(prefix, first.get())).contains(role)
-              && !isStock(all)) {
-            ClientConfig config = config(role, all, content).withUnreadSource(LOADER);
-            KeyNaming naming = new KeyNaming(first.get().file(), prefix, Map.of());
-            levels.forEach(clients::remove);
-            clients.put(
-                prefix,
-                new UnusedSettings(
-                    first.get(), prefix.isEmpty() ? config : config.withNaming(naming), false));
-          }
-        });
+    sections.forEach((prefix, own) -> {
+      List<String> levels = prefixesOf(prefix);
+      List<Setting> all =
+          levels.stream()
+              .flatMap(level -> sections.getOrDefault(level, List.of()).stream())
+              .toList();
+      Optional<Site> first =
+          own.stream()
+              .filter(
+                  role == ClientRole.CONSUMER
+                      ? UnusedSettings::isOfConsumer
+                      : UnusedSettings::isTransactionalId)
+              .map(Setting::site)
+              .findFirst();
+      if (first.isPresent()
+          && UnusedSettings.rolesOf(all, isNamedForKafka(prefix, first.get())).contains(role)
+          && !isStock(all)) {
+        ClientConfig config = config(role, all, content).withUnreadSource(LOADER);
+        KeyNaming naming = new KeyNaming(first.get().file(), prefix, Map.of());
+        levels.forEach(clients::remove);
+        clients.put(
+            prefix,
+            new UnusedSettings(
+                first.get(), prefix.isEmpty() ? config : config.withNaming(naming), false));
+      }
+    });
     return List.copyOf(clients.values());
   }
 
@@ -150,11 +149,10 @@ record SettingsFiles(ConfigKeys keys) {
     // A lone db.isolation.level or mail.transactional.id is not Kafka's.
     sections
         .entrySet()
-        .removeIf(
-            section ->
-                !section.getKey().isEmpty()
-                    && section.getValue().size() == 1
-                    && !Guess.KAFKA_SETTINGS.matches(section.getKey()));
+        .removeIf(section ->
+            !section.getKey().isEmpty()
+                && section.getValue().size() == 1
+                && !Guess.KAFKA_SETTINGS.matches(section.getKey()));
     return sections;
   }
 

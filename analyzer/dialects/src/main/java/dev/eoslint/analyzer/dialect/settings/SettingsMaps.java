@@ -75,24 +75,20 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
   private Stream<SourceFile> usersOfKeysIn(SourceFile file) {
     JavaProject project = module.project();
     return project.typesIn(file).stream()
-        .flatMap(
-            type -> {
-              List<String> keys =
-                  type.declaration().fields().stream()
-                      .filter(
-                          it ->
-                              it.initialiser()
-                                  .flatMap(value -> ConstantTexts.of(value, type))
-                                  .filter(WORDS::contains)
-                                  .isPresent())
-                      .map(Variable::name)
-                      .toList();
-              return keys.isEmpty()
-                  ? Stream.empty()
-                  : project
-                      .filesReferringTo(type, project.sources().perhapsContaining(keys))
-                      .stream();
-            });
+        .flatMap(type -> {
+          List<String> keys =
+              type.declaration().fields().stream()
+                  .filter(it ->
+                      it.initialiser()
+                          .flatMap(value -> ConstantTexts.of(value, type))
+                          .filter(WORDS::contains)
+                          .isPresent())
+                  .map(Variable::name)
+                  .toList();
+          return keys.isEmpty()
+              ? Stream.empty()
+              : project.filesReferringTo(type, project.sources().perhapsContaining(keys)).stream();
+        });
   }
 
   /** Spares the work where there are no transactions, or where the clients are known anyway. */
@@ -111,11 +107,10 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
   private List<ConfigMap> inFields(TypeSymbol type) {
     List<Variable> fields =
         type.declaration().fields().stream()
-            .filter(
-                field ->
-                    MAPS.contains(
-                        FixedSuppliers.typeBehind(new TypeSymbol.FieldSymbol(type, field))
-                            .simpleName()))
+            .filter(field ->
+                MAPS.contains(
+                    FixedSuppliers.typeBehind(new TypeSymbol.FieldSymbol(type, field))
+                        .simpleName()))
             .toList();
     if (fields.isEmpty() || createsClients(CalledNames.in(type.declaration()))) {
       return List.of();
@@ -139,18 +134,16 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
         types.stream().flatMap(type -> type.declaredMethods(SettingsMaps::fillsMap)).toList();
     Set<String> called =
         methods.stream()
-            .flatMap(
-                method ->
-                    CalledNames.in(method.declaration()).stream()
-                        .filter(name -> !name.equals(CalledNames.of(method))))
+            .flatMap(method ->
+                CalledNames.in(method.declaration()).stream()
+                    .filter(name -> !name.equals(CalledNames.of(method))))
             .collect(Collectors.toSet());
     return methods.stream()
-        .filter(
-            method ->
-                !called.contains(CalledNames.of(method))
-                    && !interpreter.enteredMethods().contains(method)
-                    && interpreter.mayRun(method)
-                    && !createsClients(CalledNames.in(method.declaration())))
+        .filter(method ->
+            !called.contains(CalledNames.of(method))
+                && !interpreter.enteredMethods().contains(method)
+                && interpreter.mayRun(method)
+                && !createsClients(CalledNames.in(method.declaration())))
         .toList();
   }
 
@@ -181,9 +174,8 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
     return state.objectIds().stream()
         .sorted()
         .flatMap(id -> state.object(id, ConfigMap.class).stream())
-        .filter(
-            map ->
-                !UnusedSettings.rolesOf(ConfigView.settings(map), /* aboutKafka= */ true).isEmpty())
+        .filter(map ->
+            !UnusedSettings.rolesOf(ConfigView.settings(map), /* aboutKafka= */ true).isEmpty())
         .toList();
   }
 
@@ -202,22 +194,20 @@ record SettingsMaps(ModuleContext module, Interpreter interpreter) {
   private static boolean isBaseOf(ConfigMap base, ConfigMap copy) {
     return copy.entries().keySet().containsAll(base.entries().keySet())
         && ConfigView.settings(base).stream()
-            .anyMatch(
-                own ->
-                    ConfigView.setting(copy, own.key())
-                        .filter(copied -> Layers.isSame(own, copied))
-                        .isPresent());
+            .anyMatch(own ->
+                ConfigView.setting(copy, own.key())
+                    .filter(copied -> Layers.isSame(own, copied))
+                    .isPresent());
   }
 
   private static Stream<UnusedSettings> clientsOf(ConfigMap map) {
     List<Setting> settings = ConfigView.settings(map);
     return UnusedSettings.rolesOf(settings, /* aboutKafka= */ true).stream()
-        .map(
-            role ->
-                new UnusedSettings(
-                    map.beginning().orElse(settings.get(0).site()),
-                    ConfigView.of(role, map, List.of())
-                        .withUnreadSource("the code that uses these settings"),
-                    false));
+        .map(role ->
+            new UnusedSettings(
+                map.beginning().orElse(settings.get(0).site()),
+                ConfigView.of(role, map, List.of())
+                    .withUnreadSource("the code that uses these settings"),
+                false));
   }
 }

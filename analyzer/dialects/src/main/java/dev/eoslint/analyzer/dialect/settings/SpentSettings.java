@@ -37,12 +37,9 @@ record SpentSettings(JavaProject project, FactCollector facts) {
                 each -> each.creation().equals(creation) && each.framework().managesClients());
     return (ofContainer || !sources.isEmpty())
         && callAround(definition)
-            .filter(
-                put ->
-                    isSpent(
-                        put.receiver().filter(map -> map.local().isPresent()).orElse(put),
-                        setup,
-                        0))
+            .filter(put ->
+                isSpent(
+                    put.receiver().filter(map -> map.local().isPresent()).orElse(put), setup, 0))
             .isPresent();
   }
 
@@ -96,10 +93,9 @@ record SpentSettings(JavaProject project, FactCollector facts) {
     return argument.expression().equals(map.expression())
         || argument
             .local()
-            .filter(
-                local ->
-                    map.local().equals(Optional.of(local))
-                        || local.declaration().initialiser().equals(written))
+            .filter(local ->
+                map.local().equals(Optional.of(local))
+                    || local.declaration().initialiser().equals(written))
             .isPresent();
   }
 

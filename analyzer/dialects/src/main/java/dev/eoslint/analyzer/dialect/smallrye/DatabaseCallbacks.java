@@ -42,10 +42,8 @@ final class DatabaseCallbacks implements LibrarySemantics, LazyCalls {
     }
     return call.lastArgument()
         .filter(any -> call.method().equals("run") || call.method().equals("call"))
-        .map(
-            work ->
-                call.engine()
-                    .run(work, List.of(), call.state(), inTransaction(call), Timing.IN_PLACE));
+        .map(work ->
+            call.engine().run(work, List.of(), call.state(), inTransaction(call), Timing.IN_PLACE));
   }
 
   private static boolean isReactive(Invocation call) {

@@ -77,16 +77,15 @@ record EmitterSemantics(Emitters emitters, MessageSemantics messages, FactCollec
       facts.trace().await(outcome, call);
     }
     ListenerRun.around(call.frame())
-        .ifPresent(
-            run -> {
-              if (inTransaction) {
-                run.sendsInTransaction(send);
-              } else if (MessageSemantics.carriesAcknowledgment(
-                  call.arguments().get(0), call.state())) {
-                run.sendsMessageOn(send);
-                facts.trace().meanings().manages(call.site());
-              }
-            });
+        .ifPresent(run -> {
+          if (inTransaction) {
+            run.sendsInTransaction(send);
+          } else if (MessageSemantics.carriesAcknowledgment(
+              call.arguments().get(0), call.state())) {
+            run.sendsMessageOn(send);
+            facts.trace().meanings().manages(call.site());
+          }
+        });
     return outcome;
   }
 
@@ -94,13 +93,11 @@ record EmitterSemantics(Emitters emitters, MessageSemantics messages, FactCollec
   public void resultDropped(AbstractValue result, Site call, State state, Frame frame) {
     LazyCalls.startOf(result, state)
         .filter(deferred -> call.contains(deferred.site()) && !mayBeMessage(deferred))
-        .ifPresent(
-            deferred ->
-                emitters
-                    .channelOf(deferred.receiver(), state)
-                    .ifPresent(
-                        channel ->
-                            facts.addHazard(neverSubscribed(channel, deferred.site(), frame))));
+        .ifPresent(deferred ->
+            emitters
+                .channelOf(deferred.receiver(), state)
+                .ifPresent(
+                    channel -> facts.addHazard(neverSubscribed(channel, deferred.site(), frame))));
   }
 
   /** An argument of unknown type can be a message, for which {@code send} needs no subscriber. */
@@ -108,13 +105,12 @@ record EmitterSemantics(Emitters emitters, MessageSemantics messages, FactCollec
     return deferred.method().equals("send")
         && deferred.arguments().stream()
             .flatMap(argument -> argument.alternatives().stream())
-            .anyMatch(
-                argument ->
-                    argument instanceof AbstractValue.Opaque opaque
-                        && opaque
-                            .type()
-                            .filter(type -> !MessagingTypes.isMessage(type.name()))
-                            .isEmpty());
+            .anyMatch(argument ->
+                argument instanceof AbstractValue.Opaque opaque
+                    && opaque
+                        .type()
+                        .filter(type -> !MessagingTypes.isMessage(type.name()))
+                        .isEmpty());
   }
 
   private static DeliveryHazard neverSubscribed(Channel channel, Site send, Frame frame) {

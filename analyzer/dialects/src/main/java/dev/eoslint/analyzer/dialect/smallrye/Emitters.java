@@ -33,9 +33,8 @@ record Emitters(Supplier<Optional<Channels>> channels) implements FrameworkModel
         .get()
         .flatMap(all -> all.wiring().injectedInto(variable))
         .filter(endpoint -> endpoint.direction() == Direction.OUTGOING)
-        .map(
-            endpoint ->
-                create(owner.resolve(variable.type()), endpoint.channel(), endpoint.site(), state));
+        .map(endpoint ->
+            create(owner.resolve(variable.type()), endpoint.channel(), endpoint.site(), state));
   }
 
   /** Returns an emitter of {@code type} for the channel of this name. */

@@ -51,13 +51,12 @@ record TransactionSemantics(Emitters emitters, FactCollector facts)
   @Override
   public Optional<AbstractValue> call(Invocation call) {
     return channelOf(call)
-        .map(
-            channel -> {
-              overlap(channel, call).ifPresent(facts::see);
-              return call.method().equals(BLOCKING)
-                  ? run(channel, call, Subscription.awaited(facts.trace()))
-                  : LazyCalls.defer(call);
-            });
+        .map(channel -> {
+          overlap(channel, call).ifPresent(facts::see);
+          return call.method().equals(BLOCKING)
+              ? run(channel, call, Subscription.awaited(facts.trace()))
+              : LazyCalls.defer(call);
+        });
   }
 
   @Override
@@ -113,12 +112,9 @@ record TransactionSemantics(Emitters emitters, FactCollector facts)
     return ListenerRun.around(frame)
         .flatMap(ListenerRun::concurrency)
         .map(cause -> overlap(channel, call, ConcurrentTransaction.Threads.LISTENERS, cause))
-        .or(
-            () ->
-                Handlers.threads(entry)
-                    .map(
-                        threads ->
-                            overlap(channel, call, threads, entry.declaration().nameSite())));
+        .or(() ->
+            Handlers.threads(entry)
+                .map(threads -> overlap(channel, call, threads, entry.declaration().nameSite())));
   }
 
   private static boolean isGuarded(Frame frame) {
@@ -126,10 +122,9 @@ record TransactionSemantics(Emitters emitters, FactCollector facts)
         || Guards.canKeepOut(frame.entered())
         || frame.entered().stream()
             .map(MethodSymbol::declaration)
-            .anyMatch(
-                method ->
-                    CalledNames.in(method).contains("isTransactionInProgress")
-                        || method.hasAnnotation("Retry"));
+            .anyMatch(method ->
+                CalledNames.in(method).contains("isTransactionInProgress")
+                    || method.hasAnnotation("Retry"));
   }
 
   private static ConcurrentTransaction overlap(

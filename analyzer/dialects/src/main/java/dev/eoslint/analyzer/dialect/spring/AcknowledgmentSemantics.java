@@ -28,13 +28,12 @@ record AcknowledgmentSemantics(FactCollector facts) implements LibrarySemantics 
     facts.trace().add(Operation.Basic.ACKNOWLEDGE, invocation);
     facts
         .ownTransaction(invocation.frame())
-        .ifPresent(
-            transaction ->
-                transaction.add(
-                    Actions.withPath(
-                        new Action.OffsetCommit(
-                            invocation.site(), Action.Means.CONSUMER, invocation.frame().path()),
-                        transaction.pathFrom(invocation.frame().path()))));
+        .ifPresent(transaction ->
+            transaction.add(
+                Actions.withPath(
+                    new Action.OffsetCommit(
+                        invocation.site(), Action.Means.CONSUMER, invocation.frame().path()),
+                    transaction.pathFrom(invocation.frame().path()))));
     return Optional.of(AbstractValue.opaque());
   }
 }

@@ -101,9 +101,8 @@ final class Databases implements CallObserver {
     List<Bean> sources = beans.endingWith("DataSource");
     return sources.size() > 1
         && sources.stream()
-            .noneMatch(
-                source ->
-                    source.isConditional() || partsOf(source).anyMatch(Databases::isDataSource));
+            .noneMatch(source ->
+                source.isConditional() || partsOf(source).anyMatch(Databases::isDataSource));
   }
 
   /**
@@ -158,10 +157,8 @@ final class Databases implements CallObserver {
       for (TypeSymbol type : beans.typesMentioning(name)) {
         for (Annotation scan : type.declaration().annotation(name).stream().toList()) {
           packagesOf(scan, type)
-              .forEach(
-                  base ->
-                      found.add(
-                          new Scan(name.equals("MapperScan"), base + ".", ofScan(scan, type))));
+              .forEach(base ->
+                  found.add(new Scan(name.equals("MapperScan"), base + ".", ofScan(scan, type))));
         }
       }
     }
@@ -217,11 +214,10 @@ final class Databases implements CallObserver {
     return call.receiverAs(LibraryObject.class)
         .filter(template -> TEMPLATES.contains(template.type().name()))
         .flatMap(LibraryObject::creation)
-        .flatMap(
-            creation ->
-                beans.ofType(TEMPLATES).stream()
-                    .filter(bean -> bean.method().declaration().site().contains(creation))
-                    .findFirst())
+        .flatMap(creation ->
+            beans.ofType(TEMPLATES).stream()
+                .filter(bean -> bean.method().declaration().site().contains(creation))
+                .findFirst())
         .flatMap(bean -> of(bean, LONGEST_CHAIN));
   }
 
@@ -230,21 +226,19 @@ final class Databases implements CallObserver {
     return call.state()
         .object(call.frame().self(), HeapObject.Instance.class)
         .filter(holder -> TEMPLATES.contains(call.typeName()))
-        .flatMap(
-            holder ->
-                beans
-                    .ofType(
-                        holder.type().lineage().stream()
-                            .map(TypeSymbol::qualifiedName)
-                            .collect(Collectors.toSet()))
-                    .stream()
-                    .filter(
-                        bean ->
-                            holder
-                                .creation()
-                                .filter(bean.method().declaration().site()::contains)
-                                .isPresent())
-                    .findFirst())
+        .flatMap(holder ->
+            beans
+                .ofType(
+                    holder.type().lineage().stream()
+                        .map(TypeSymbol::qualifiedName)
+                        .collect(Collectors.toSet()))
+                .stream()
+                .filter(bean ->
+                    holder
+                        .creation()
+                        .filter(bean.method().declaration().site()::contains)
+                        .isPresent())
+                .findFirst())
         .flatMap(bean -> of(bean, LONGEST_CHAIN));
   }
 
@@ -308,18 +302,16 @@ final class Databases implements CallObserver {
   /** Returns the factory that is named like a persistence unit, or whose method sets that name. */
   private Optional<Bean> factoryOfUnit(String unit) {
     return entityManagerFactories().stream()
-        .filter(
-            factory ->
-                factory.names().contains(unit)
-                    || factory
-                        .method()
-                        .find(Expression.Call.class)
-                        .filter(call -> UNIT_SETTERS.contains(call.name()))
-                        .flatMap(call -> call.arguments().stream())
-                        .flatMap(
-                            name ->
-                                new AnnotationValue(name, factory.method().owner()).text().stream())
-                        .anyMatch(unit::equals))
+        .filter(factory ->
+            factory.names().contains(unit)
+                || factory
+                    .method()
+                    .find(Expression.Call.class)
+                    .filter(call -> UNIT_SETTERS.contains(call.name()))
+                    .flatMap(call -> call.arguments().stream())
+                    .flatMap(
+                        name -> new AnnotationValue(name, factory.method().owner()).text().stream())
+                    .anyMatch(unit::equals))
         .findFirst();
   }
 

@@ -126,15 +126,14 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel, Event
       facts
           .flows()
           .running()
-          .ifPresent(
-              flow ->
-                  flow.noteUnseenWork(
-                      Grounds.open(
-                          Grounds.GapKind.ANALYSIS_LIMIT,
-                          Grounds.Doubt.LOSS_AND_DUPLICATE,
-                          call.site(),
-                          "Not all listeners of this event are followed.",
-                          "Call what handles it directly.")));
+          .ifPresent(flow ->
+              flow.noteUnseenWork(
+                  Grounds.open(
+                      Grounds.GapKind.ANALYSIS_LIMIT,
+                      Grounds.Doubt.LOSS_AND_DUPLICATE,
+                      call.site(),
+                      "Not all listeners of this event are followed.",
+                      "Call what handles it directly.")));
     }
   }
 
@@ -160,19 +159,17 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel, Event
         || listener
             .method()
             .parameterTypes()
-            .anyMatch(
-                type ->
-                    type.symbol().isEmpty()
-                        || event
-                            .typeIfOpaque()
-                            .filter(
-                                known ->
-                                    known.symbol().isEmpty()
-                                        || type.symbol()
-                                            .orElseThrow()
-                                            .superTypeNames()
-                                            .contains(known.name()))
-                            .isPresent());
+            .anyMatch(type ->
+                type.symbol().isEmpty()
+                    || event
+                        .typeIfOpaque()
+                        .filter(known ->
+                            known.symbol().isEmpty()
+                                || type.symbol()
+                                    .orElseThrow()
+                                    .superTypeNames()
+                                    .contains(known.name()))
+                        .isPresent());
   }
 
   @Override
@@ -254,11 +251,10 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel, Event
             state.objects(event, HeapObject.Instance.class).stream()
                 .map(instance -> JavaType.of(instance.type())),
             event.typeIfOpaque().stream())
-        .forEach(
-            type -> {
-              names.add(type.name());
-              type.symbol().ifPresent(symbol -> names.addAll(symbol.superTypeNames()));
-            });
+        .forEach(type -> {
+          names.add(type.name());
+          type.symbol().ifPresent(symbol -> names.addAll(symbol.superTypeNames()));
+        });
     return names;
   }
 
@@ -287,25 +283,23 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel, Event
     }
     Stream<Subscription> transactional =
         MergedAnnotations.on(method, MethodProxies.EVENT_LISTENER).stream()
-            .flatMap(
-                listener ->
-                    subscriptions(
-                        method,
-                        listener.elements("value", "classes"),
-                        switch (ProxyAnnotations.constant(listener, "phase")) {
-                          case "AFTER_ROLLBACK" -> Phase.NOT_FOLLOWED;
-                          case "AFTER_COMPLETION" -> Phase.AT_END;
-                          case "BEFORE_COMMIT" -> Phase.BEFORE_COMMIT;
-                          default -> Phase.AFTER_COMMIT;
-                        })
-                        .stream());
+            .flatMap(listener ->
+                subscriptions(
+                    method,
+                    listener.elements("value", "classes"),
+                    switch (ProxyAnnotations.constant(listener, "phase")) {
+                      case "AFTER_ROLLBACK" -> Phase.NOT_FOLLOWED;
+                      case "AFTER_COMPLETION" -> Phase.AT_END;
+                      case "BEFORE_COMMIT" -> Phase.BEFORE_COMMIT;
+                      default -> Phase.AFTER_COMMIT;
+                    })
+                    .stream());
     return Stream.concat(
             transactional,
             MergedAnnotations.on(method, ANNOTATION).stream()
-                .flatMap(
-                    listener ->
-                        subscriptions(method, listener.elements("value", "classes"), Phase.AT_ONCE)
-                            .stream()))
+                .flatMap(listener ->
+                    subscriptions(method, listener.elements("value", "classes"), Phase.AT_ONCE)
+                        .stream()))
         .toList();
   }
 
@@ -315,11 +309,10 @@ final class EventSemantics implements ThirdPartySemantics, FrameworkModel, Event
         classes.isEmpty()
             ? method.parameterTypes()
             : classes.stream()
-                .flatMap(
-                    value ->
-                        value.expression() instanceof Expression.ClassLiteral literal
-                            ? Stream.of(value.scope().resolve(literal.type()))
-                            : Stream.empty());
+                .flatMap(value ->
+                    value.expression() instanceof Expression.ClassLiteral literal
+                        ? Stream.of(value.scope().resolve(literal.type()))
+                        : Stream.empty());
     return types.map(type -> new Subscription(method, type, phase)).toList();
   }
 }

@@ -85,13 +85,12 @@ final class KafkaManagers {
     return beans.named(name).stream()
         .findFirst()
         .map(ManagerKinds::of)
-        .orElseGet(
-            () ->
-                switch (name) {
-                  case KAFKA_NAME -> Kind.KAFKA;
-                  case DEFAULT_NAME -> Kind.DATABASE;
-                  default -> Kind.UNKNOWN;
-                });
+        .orElseGet(() ->
+            switch (name) {
+              case KAFKA_NAME -> Kind.KAFKA;
+              case DEFAULT_NAME -> Kind.DATABASE;
+              default -> Kind.UNKNOWN;
+            });
   }
 
   private Kind findDefault() {
@@ -174,14 +173,13 @@ final class KafkaManagers {
         .named(DEFAULT_NAME)
         .filter(bean -> bean.kind() == Kind.KAFKA && together.get())
         .flatMap(Bean::declaration)
-        .map(
-            site ->
-                lookup(
-                    site,
-                    Seeker.REPOSITORIES,
-                    Optional.of(DEFAULT_NAME),
-                    Result.KAFKA,
-                    Optional.empty()));
+        .map(site ->
+            lookup(
+                site,
+                Seeker.REPOSITORIES,
+                Optional.of(DEFAULT_NAME),
+                Result.KAFKA,
+                Optional.empty()));
   }
 
   /**

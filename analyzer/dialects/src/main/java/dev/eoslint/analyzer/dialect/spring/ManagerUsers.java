@@ -79,10 +79,9 @@ record ManagerUsers(ModuleContext module, SpringBeans beans, KafkaManagers manag
       return Stream.empty();
     }
     return ManagerInjection.in(type)
-        .filter(
-            injection ->
-                injection.seeker() != Seeker.TEMPLATE
-                    || beans.ofType(ManagerInjection.TEMPLATES).isEmpty());
+        .filter(injection ->
+            injection.seeker() != Seeker.TEMPLATE
+                || beans.ofType(ManagerInjection.TEMPLATES).isEmpty());
   }
 
   private Optional<ManagerLookup> failureOf(ManagerInjection injection) {

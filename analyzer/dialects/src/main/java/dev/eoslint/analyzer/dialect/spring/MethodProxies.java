@@ -49,9 +49,8 @@ final class MethodProxies implements FrameworkModel {
           transactionals.on(method),
           listener,
           listener
-              .filter(
-                  each ->
-                      Set.of("", "AFTER_COMMIT").contains(ProxyAnnotations.constant(each, "phase")))
+              .filter(each ->
+                  Set.of("", "AFTER_COMMIT").contains(ProxyAnnotations.constant(each, "phase")))
               .map(MergedAnnotation::site)
               .or(() -> Synchronizations.afterCommit(method)));
     }

@@ -43,12 +43,11 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
     listeners.stream()
         .filter(listener -> !frame.path().isEmpty())
         .findFirst()
-        .ifPresent(
-            listener ->
-                found.add(
-                    ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT")
-                        ? new AroundAdvice.BeforeCommit(listener.site())
-                        : new AroundAdvice.AfterCommit(listener.site(), /* logsFailure= */ true)));
+        .ifPresent(listener ->
+            found.add(
+                ProxyAnnotations.constant(listener, "phase").equals("BEFORE_COMMIT")
+                    ? new AroundAdvice.BeforeCommit(listener.site())
+                    : new AroundAdvice.AfterCommit(listener.site(), /* logsFailure= */ true)));
     async.ifPresent(annotation -> found.add(new AroundAdvice.Async(annotation.site())));
     found.addAll(transactions(method, frame));
     return found;
@@ -57,20 +56,18 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
   @Override
   public List<AroundAdvice> transactions(MethodSymbol method, Frame frame) {
     return transactionals.on(method).filter(any -> isIntercepted(method, frame)).stream()
-        .flatMap(
-            annotation ->
-                resources(annotation).stream()
-                    .flatMap(resource -> transaction(annotation, resource).stream()))
+        .flatMap(annotation ->
+            resources(annotation).stream()
+                .flatMap(resource -> transaction(annotation, resource).stream()))
         .toList();
   }
 
   @Override
   public boolean tunesTransaction(MethodSymbol method) {
     return transactionals.on(method).stream()
-        .anyMatch(
-            annotation ->
-                !Set.of("", "DEFAULT").contains(ProxyAnnotations.constant(annotation, "isolation"))
-                    || !annotation.elements("timeout", "timeoutString").isEmpty());
+        .anyMatch(annotation ->
+            !Set.of("", "DEFAULT").contains(ProxyAnnotations.constant(annotation, "isolation"))
+                || !annotation.elements("timeout", "timeoutString").isEmpty());
   }
 
   @Override

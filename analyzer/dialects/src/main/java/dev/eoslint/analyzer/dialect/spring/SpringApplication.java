@@ -154,11 +154,10 @@ final class SpringApplication implements DialectSession {
         .ifPresent(type -> boot.producerFactory(Execution.start(type, interpreter.engine())));
     if (boot.definesManager() && !beans.mayExcludeBoot()) {
       SpringBeans.unique(beans.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY)))
-          .ifPresent(
-              bean -> {
-                Execution at = Execution.start(bean.method().owner(), interpreter.engine());
-                producers.of(boot.producerFactory(at), at).ifPresent(requirements::addBootManager);
-              });
+          .ifPresent(bean -> {
+            Execution at = Execution.start(bean.method().owner(), interpreter.engine());
+            producers.of(boot.producerFactory(at), at).ifPresent(requirements::addBootManager);
+          });
     }
   }
 

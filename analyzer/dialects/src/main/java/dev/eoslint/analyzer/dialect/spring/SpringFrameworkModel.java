@@ -63,12 +63,11 @@ record SpringFrameworkModel(SpringBeans definitions, BeanFactory beans, BoundSet
   @Override
   public boolean isNamed(TypeSymbol type, String name) {
     return makerOf(type)
-        .map(
-            maker ->
-                definitions.named(name).stream()
-                    .map(SpringBeans.Bean::method)
-                    .toList()
-                    .equals(List.of(maker)))
+        .map(maker ->
+            definitions.named(name).stream()
+                .map(SpringBeans.Bean::method)
+                .toList()
+                .equals(List.of(maker)))
         .orElseGet(
             () -> SpringBeans.nameOf(type).equals(name) && definitions.named(name).isEmpty());
   }

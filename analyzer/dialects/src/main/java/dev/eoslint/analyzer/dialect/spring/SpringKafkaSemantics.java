@@ -84,23 +84,19 @@ final class SpringKafkaSemantics implements ThirdPartySemantics {
     Optional<AbstractValue> fallback =
         invocation
             .lastArgument()
-            .filter(
-                last ->
-                    invocation.arguments().size() > 1
-                        && last.text().filter(text -> !text.startsWith("java.")).isPresent());
+            .filter(last ->
+                invocation.arguments().size() > 1
+                    && last.text().filter(text -> !text.startsWith("java.")).isPresent());
     return Optional.of(
         AbstractValue.of(
             Value.oneOf(
                 configurations.springEnvironment().views().stream()
-                    .map(
-                        view ->
-                            AbstractValue.of(
-                                view.resolve("${" + name.get() + "}", invocation.site())))
-                    .map(
-                        value ->
-                            fallback
-                                .map(known -> ExternalValues.withDefault(value, known))
-                                .orElse(value))
+                    .map(view ->
+                        AbstractValue.of(view.resolve("${" + name.get() + "}", invocation.site())))
+                    .map(value ->
+                        fallback
+                            .map(known -> ExternalValues.withDefault(value, known))
+                            .orElse(value))
                     .map(AbstractValue::asValue)
                     .toList())));
   }

@@ -93,16 +93,10 @@ final class Synchronizations implements ThirdPartySemantics {
       TypeSymbol type, String name, List<AbstractValue> arguments, Invocation call, Frame frame) {
     type.methods(name, arguments.size()).stream()
         .findFirst()
-        .ifPresent(
-            method ->
-                call.engine()
-                    .invoke(
-                        method,
-                        call.argumentOrOpaque(0),
-                        arguments,
-                        call.state(),
-                        frame,
-                        call.site()));
+        .ifPresent(method ->
+            call.engine()
+                .invoke(
+                    method, call.argumentOrOpaque(0), arguments, call.state(), frame, call.site()));
   }
 
   /** Returns the name of {@code method} if it is the callback that only a commit leads to. */

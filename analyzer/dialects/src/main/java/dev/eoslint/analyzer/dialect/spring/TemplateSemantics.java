@@ -109,13 +109,12 @@ final class TemplateSemantics implements LibrarySemantics {
     if (overrides) {
       factoryOf(template, invocation)
           .filter(factory -> !factory.identities().isEmpty())
-          .ifPresent(
-              factory ->
-                  factory.setCopies(
-                      new Copies.Several(
-                          invocation.site(),
-                          "a 'KafkaTemplate' with its own settings copies the factory together"
-                              + " with its prefix")));
+          .ifPresent(factory ->
+              factory.setCopies(
+                  new Copies.Several(
+                      invocation.site(),
+                      "a 'KafkaTemplate' with its own settings copies the factory together"
+                          + " with its prefix")));
     }
     return template;
   }
@@ -198,11 +197,10 @@ final class TemplateSemantics implements LibrarySemantics {
     send.receiver()
         .flatMap(template -> factoryOf(template, send))
         .filter(ClientFact::isIdentityAssumed)
-        .flatMap(
-            factory ->
-                facts.seen(UnreadInput.class).stream()
-                    .filter(input -> input.place().equals(factory.creation()))
-                    .findFirst())
+        .flatMap(factory ->
+            facts.seen(UnreadInput.class).stream()
+                .filter(input -> input.place().equals(factory.creation()))
+                .findFirst())
         .ifPresent(input -> facts.see(input.at(send.site())));
   }
 
@@ -210,24 +208,18 @@ final class TemplateSemantics implements LibrarySemantics {
   private void sendInOwnTransaction(Frame frame) {
     facts
         .ownTransaction(frame)
-        .ifPresent(
-            transaction ->
-                facts
-                    .processing(frame)
-                    .ifPresent(pipeline -> pipeline.addOwnTransaction(transaction)));
+        .ifPresent(transaction ->
+            facts.processing(frame).ifPresent(pipeline -> pipeline.addOwnTransaction(transaction)));
   }
 
   private void sendInSynchronizedTransaction(Action.Send send, ClientFact factory, Frame frame) {
     facts
         .synchronizedTransactions()
         .open(frame, factory)
-        .ifPresent(
-            transaction -> {
-              transaction.add(Actions.withPath(send, transaction.pathFrom(frame.path())));
-              facts
-                  .processing(frame)
-                  .ifPresent(pipeline -> pipeline.addOwnTransaction(transaction));
-            });
+        .ifPresent(transaction -> {
+          transaction.add(Actions.withPath(send, transaction.pathFrom(frame.path())));
+          facts.processing(frame).ifPresent(pipeline -> pipeline.addOwnTransaction(transaction));
+        });
   }
 
   private AbstractValue sendOffsets(Invocation invocation) {
@@ -278,14 +270,12 @@ final class TemplateSemantics implements LibrarySemantics {
       return invocation
           .receiverAttribute(DEFAULT_TOPIC)
           .map(AbstractValue::asValue)
-          .orElseGet(
-              () ->
-                  Value.oneOf(
-                      configurations.springEnvironment().views().stream()
-                          .flatMap(
-                              view -> view.find("spring.kafka.template.default-topic").stream())
-                          .map(SpringProperty::value)
-                          .toList()));
+          .orElseGet(() ->
+              Value.oneOf(
+                  configurations.springEnvironment().views().stream()
+                      .flatMap(view -> view.find("spring.kafka.template.default-topic").stream())
+                      .map(SpringProperty::value)
+                      .toList()));
     }
     return KafkaClientSemantics.topicOf(invocation.argumentOrOpaque(0), invocation.state());
   }
@@ -305,16 +295,15 @@ final class TemplateSemantics implements LibrarySemantics {
       ScopeFact scope, Invocation invocation, List<AbstractValue> arguments) {
     return invocation
         .argument(0)
-        .map(
-            closure ->
-                invocation
-                    .engine()
-                    .run(
-                        closure,
-                        arguments,
-                        invocation.state(),
-                        invocation.frame().inScope(scope),
-                        Timing.IN_PLACE))
+        .map(closure ->
+            invocation
+                .engine()
+                .run(
+                    closure,
+                    arguments,
+                    invocation.state(),
+                    invocation.frame().inScope(scope),
+                    Timing.IN_PLACE))
         .orElseGet(AbstractValue::opaque);
   }
 

@@ -21,9 +21,8 @@ record Transactionals(ModuleContext module) {
   /** Returns the annotation that applies to {@code method}. */
   Optional<MergedAnnotation> on(MethodSymbol method) {
     return ProxyAnnotations.transactional(method)
-        .filter(
-            annotation ->
-                isBeforeSpring6().map(old -> applies(annotation, method, old)).orElse(true));
+        .filter(annotation ->
+            isBeforeSpring6().map(old -> applies(annotation, method, old)).orElse(true));
   }
 
   /** Spring 5 reads JTA's annotation from {@code javax}, and its proxies only public methods. */

@@ -103,16 +103,14 @@ final class ChangingValues {
     if (depth > 0) {
       object
           .map(HeapObject.Instance::fields)
-          .or(
-              () ->
-                  state
-                      .object(value, HeapObject.LibraryObject.class)
-                      .filter(it -> it.type().is(PAIR))
-                      .map(HeapObject.LibraryObject::attributes))
+          .or(() ->
+              state
+                  .object(value, HeapObject.LibraryObject.class)
+                  .filter(it -> it.type().is(PAIR))
+                  .map(HeapObject.LibraryObject::attributes))
           .orElseGet(Map::of)
-          .forEach(
-              (name, field) ->
-                  partOf(field, state, depth - 1).ifPresent(it -> fields.put(name, it)));
+          .forEach((name, field) ->
+              partOf(field, state, depth - 1).ifPresent(it -> fields.put(name, it)));
     }
     return Optional.of(new Part(value.asValue(), object, fields))
         .filter(any -> !fields.isEmpty() || ValueOrigins.of(value, state).changesOnRetry());
@@ -124,11 +122,10 @@ final class ChangingValues {
     }
     HeapObject.Instance object = part.object.get();
     Map<String, AbstractValue> fields = new LinkedHashMap<>(object.fields());
-    fields.replaceAll(
-        (name, old) ->
-            Optional.ofNullable(part.fields.get(name))
-                .map(it -> copy(it, data, state))
-                .orElse(old instanceof AbstractValue.Null ? old : data));
+    fields.replaceAll((name, old) ->
+        Optional.ofNullable(part.fields.get(name))
+            .map(it -> copy(it, data, state))
+            .orElse(old instanceof AbstractValue.Null ? old : data));
     return state.reference(new HeapObject.Instance(object.type(), fields, object.creation()));
   }
 }

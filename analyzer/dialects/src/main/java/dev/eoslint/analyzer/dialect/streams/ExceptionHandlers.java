@@ -115,10 +115,9 @@ final class ExceptionHandlers {
             .text()
             .flatMap(name -> project.type(name, invocation.frame().type().file()))
             .filter(type -> drops(type, invocation))
-            .ifPresent(
-                type ->
-                    facts.addDroppingHandler(
-                        new DroppingHandler(type.qualifiedName(), type.declaration().nameSite())));
+            .ifPresent(type ->
+                facts.addDroppingHandler(
+                    new DroppingHandler(type.qualifiedName(), type.declaration().nameSite())));
       }
     }
     return settings;

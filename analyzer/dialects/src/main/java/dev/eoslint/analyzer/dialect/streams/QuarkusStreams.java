@@ -60,12 +60,11 @@ final class QuarkusStreams {
     module.configurations().microProfileConfig().gap().ifPresent(module.facts()::addGap);
     List<ClientConfig> configs =
         module.configurations().microProfileConfig().profiles().stream()
-            .map(
-                profile ->
-                    config(
-                        profile,
-                        module.keys(),
-                        module.configurations().microProfileConfig().complete()))
+            .map(profile ->
+                config(
+                    profile,
+                    module.keys(),
+                    module.configurations().microProfileConfig().complete()))
             .toList();
     configs.stream()
         .flatMap(config -> config.settings().stream())
@@ -73,22 +72,18 @@ final class QuarkusStreams {
         .min(
             Comparator.comparing((Site site) -> !MicroProfileConfig.reads(site.file()))
                 .thenComparing(Comparator.naturalOrder()))
-        .or(
-            () ->
-                module.configurations().microProfileConfig().profiles().stream()
-                    .flatMap(profile -> profile.under(OF_EXTENSION).values().stream())
-                    .map(ConfigProperty::site)
-                    .min(Comparator.naturalOrder()))
-        .map(
-            first ->
-                new ClientFact(
-                    first,
-                    Framework.KAFKA_CLIENTS,
-                    configs.stream()
-                        .map(
-                            each ->
-                                each.withNaming(new KeyNaming(first.file(), PASSED_ON, Map.of())))
-                        .toList()))
+        .or(() ->
+            module.configurations().microProfileConfig().profiles().stream()
+                .flatMap(profile -> profile.under(OF_EXTENSION).values().stream())
+                .map(ConfigProperty::site)
+                .min(Comparator.naturalOrder()))
+        .map(first ->
+            new ClientFact(
+                first,
+                Framework.KAFKA_CLIENTS,
+                configs.stream()
+                    .map(each -> each.withNaming(new KeyNaming(first.file(), PASSED_ON, Map.of())))
+                    .toList()))
         .ifPresent(module.facts().streams()::addApplication);
   }
 
@@ -108,9 +103,8 @@ final class QuarkusStreams {
     // The other shared keys are meant for the application's plain clients.
     passed
         .keySet()
-        .removeIf(
-            key ->
-                !key.equals("acks") && !keys.rolesKnowing(key).equals(Set.of(ClientRole.STREAMS)));
+        .removeIf(key ->
+            !key.equals("acks") && !keys.rolesKnowing(key).equals(Set.of(ClientRole.STREAMS)));
     passed.putAll(profile.under(OF_EXTENSION));
     passed.keySet().removeAll(OWN_KEYS);
     passed.putAll(profile.under(PASSED_ON));

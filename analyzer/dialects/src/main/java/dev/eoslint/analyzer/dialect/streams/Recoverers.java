@@ -81,10 +81,9 @@ record Recoverers(StreamsFacts facts, JavaProject project) {
     Optional<HeapObject.Closure> closure = state.object(recoverer, HeapObject.Closure.class);
     if (closure.isPresent()) {
       return closure
-          .filter(
-              code ->
-                  code.code() instanceof Expression.Lambda lambda
-                      && InertCode.is(lambda.body(), code.in()))
+          .filter(code ->
+              code.code() instanceof Expression.Lambda lambda
+                  && InertCode.is(lambda.body(), code.in()))
           .map(code -> drops("lambda at " + code.code().site(), code.code().site()));
     }
     Optional<JavaType> type =

@@ -68,11 +68,10 @@ final class StreamsSemantics implements LibrarySemantics, BoundTopologies {
     if (invocation.method().equals("withLoggingDisabled")) {
       flows.disablesChangelog(invocation.site());
       store
-          .filter(
-              any ->
-                  invocation.frame().method().stream()
-                      .flatMap(it -> it.find(Statement.If.class))
-                      .noneMatch(it -> it.site().contains(invocation.site())))
+          .filter(any ->
+              invocation.frame().method().stream()
+                  .flatMap(it -> it.find(Statement.If.class))
+                  .noneMatch(it -> it.site().contains(invocation.site())))
           .ifPresent(name -> streams.addUnloggedStore(invocation.site(), name));
     } else if (invocation.method().equals("getStateStore")) {
       streams.addStoreLookup(invocation.site(), invocation.argumentOrOpaque(0).text().orElse(""));

@@ -30,13 +30,12 @@ final class StreamsSettings {
 
   private static Stream<Setting> settings(List<ClientConfig> configs, Predicate<String> key) {
     return configs.stream()
-        .flatMap(
-            config ->
-                config.settings().stream()
-                    .map(Setting::key)
-                    .filter(key)
-                    .distinct()
-                    .flatMap(each -> config.lastSetting(each).stream()))
+        .flatMap(config ->
+            config.settings().stream()
+                .map(Setting::key)
+                .filter(key)
+                .distinct()
+                .flatMap(each -> config.lastSetting(each).stream()))
         .distinct();
   }
 
@@ -47,57 +46,50 @@ final class StreamsSettings {
             key ->
                 LATE_PREFIXES.stream().anyMatch(prefix -> key.equals(prefix + "isolation.level")))
         .filter(setting -> !setting.value().text().equals(Optional.of("read_committed")))
-        .forEach(
-            setting -> {
-              if (setting.value().text().isPresent() && !setting.conditional()) {
-                flow.state(
-                    Claim.Input.UNCOMMITTED,
+        .forEach(setting -> {
+          if (setting.value().text().isPresent() && !setting.conditional()) {
+            flow.state(
+                Claim.Input.UNCOMMITTED,
+                setting.site(),
+                "%s lets the application read aborted records.".formatted(setting.key()));
+          } else {
+            flow.note(
+                Grounds.open(
+                    Doubt.DUPLICATE,
                     setting.site(),
-                    "%s lets the application read aborted records.".formatted(setting.key()));
-              } else {
-                flow.note(
-                    Grounds.open(
+                    "%s may override read_committed.".formatted(setting.key()),
+                    "Remove it."));
+          }
+        });
+    settings(configs, "main.consumer.bootstrap.servers"::equals)
+        .forEach(setting ->
+            flow.note(
+                Grounds.open(
                         Doubt.DUPLICATE,
                         setting.site(),
-                        "%s may override read_committed.".formatted(setting.key()),
-                        "Remove it."));
-              }
-            });
-    settings(configs, "main.consumer.bootstrap.servers"::equals)
-        .forEach(
-            setting ->
-                flow.note(
-                    Grounds.open(
-                            Doubt.DUPLICATE,
-                            setting.site(),
-                            "The input may be on another cluster, which a transaction cannot span.",
-                            "Remove %s.".formatted(setting.key()))
-                        .reportedBy("pipeline-spans-clusters")));
+                        "The input may be on another cluster, which a transaction cannot span.",
+                        "Remove %s.".formatted(setting.key()))
+                    .reportedBy("pipeline-spans-clusters")));
   }
 
   /** Returns gaps for the settings with which an exactly-once application does not start. */
   static Grounds rejected(List<ClientConfig> configs, Optional<KafkaVersion> version) {
     return Grounds.all(
         settings(configs, key -> true)
-            .filter(
-                setting ->
-                    setting
-                        .value()
-                        .text()
-                        .filter(
-                            text ->
-                                isRejected(
-                                    setting.key().replaceFirst("^producer\\.", ""),
-                                    text.strip(),
-                                    version))
-                        .isPresent())
-            .map(
-                setting ->
-                    SecondaryGaps.ofFinding(
-                        Doubt.LOSS_AND_DUPLICATE,
-                        setting.site(),
-                        "Kafka Streams does not start with this value of %s."
-                            .formatted(setting.key()))));
+            .filter(setting ->
+                setting
+                    .value()
+                    .text()
+                    .filter(text ->
+                        isRejected(
+                            setting.key().replaceFirst("^producer\\.", ""), text.strip(), version))
+                    .isPresent())
+            .map(setting ->
+                SecondaryGaps.ofFinding(
+                    Doubt.LOSS_AND_DUPLICATE,
+                    setting.site(),
+                    "Kafka Streams does not start with this value of %s."
+                        .formatted(setting.key()))));
   }
 
   private static boolean isRejected(String key, String value, Optional<KafkaVersion> version) {
@@ -108,9 +100,8 @@ final class StreamsSettings {
       case "processing.guarantee" ->
           !value.startsWith("exactly_once")
               || version
-                  .filter(
-                      known ->
-                          value.equals("exactly_once_v2") ? known.major() < 3 : known.major() >= 4)
+                  .filter(known ->
+                      value.equals("exactly_once_v2") ? known.major() < 3 : known.major() >= 4)
                   .isPresent();
       default -> false;
     };
@@ -121,35 +112,32 @@ final class StreamsSettings {
         settings(configs, key -> key.equals("acks") || key.equals("producer.acks"))
             .filter(
                 setting -> setting.value().text().filter(Set.of("0", "1")::contains).isPresent())
-            .map(
-                setting ->
-                    Grounds.broken(
-                        Harm.LOSS,
-                        setting.site(),
-                        "With acks=%s, a broker failure loses output."
-                            .formatted(setting.value().display()))));
+            .map(setting ->
+                Grounds.broken(
+                    Harm.LOSS,
+                    setting.site(),
+                    "With acks=%s, a broker failure loses output."
+                        .formatted(setting.value().display()))));
   }
 
   /** Without exactly-once, Kafka Streams leaves acks at the default of its client (KIP-679). */
   static Grounds oldDefault(ClientFact runner, KafkaVersion version) {
     return Grounds.all(
         runner.configs().stream()
-            .filter(
-                config ->
-                    version.major() < 3
-                        && Stream.of("acks", "enable.idempotence")
-                            .noneMatch(
-                                key -> config.mentions(key) || config.mentions("producer." + key)))
-            .map(
-                config ->
-                    config.complete()
-                        ? Grounds.broken(
-                            Harm.LOSS,
-                            config.siteOfMissing(runner.creation()),
-                            "With acks=1, the default before Kafka 3.0, a broker failure loses output.")
-                        : Grounds.assumed(
-                            runner.creation(),
-                            "Settings from outside the sources set acks=all. Before Kafka 3.0 the default is 1, with which a broker failure loses output.")));
+            .filter(config ->
+                version.major() < 3
+                    && Stream.of("acks", "enable.idempotence")
+                        .noneMatch(
+                            key -> config.mentions(key) || config.mentions("producer." + key)))
+            .map(config ->
+                config.complete()
+                    ? Grounds.broken(
+                        Harm.LOSS,
+                        config.siteOfMissing(runner.creation()),
+                        "With acks=1, the default before Kafka 3.0, a broker failure loses output.")
+                    : Grounds.assumed(
+                        runner.creation(),
+                        "Settings from outside the sources set acks=all. Before Kafka 3.0 the default is 1, with which a broker failure loses output.")));
   }
 
   static void stateFailures(FlowFact flow, List<StreamsHandler> handlers, Site guarantee) {

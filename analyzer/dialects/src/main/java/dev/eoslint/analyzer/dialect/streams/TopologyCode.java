@@ -78,15 +78,13 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
     Optional<AbstractValue> function = TopologyFlows.functionOf(call);
     List<AbstractValue> arguments =
         call.arguments().stream()
-            .map(
-                argument ->
-                    argument
-                        .typeIfOpaque()
-                        .flatMap(JavaType::symbol)
-                        .filter(
-                            type -> isFunctionClass(type, function.equals(Optional.of(argument))))
-                        .map(type -> call.engine().singleton(type, call.state()))
-                        .orElse(argument))
+            .map(argument ->
+                argument
+                    .typeIfOpaque()
+                    .flatMap(JavaType::symbol)
+                    .filter(type -> isFunctionClass(type, function.equals(Optional.of(argument))))
+                    .map(type -> call.engine().singleton(type, call.state()))
+                    .orElse(argument))
             .toList();
     return new Invocation(
         call.site(),
@@ -119,12 +117,11 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
     invocation
         .argument(0)
         .filter(argument -> isCode(argument, invocation.state()))
-        .ifPresent(
-            builder ->
-                invocation.run(
-                    builder,
-                    List.of(AbstractValue.ofType(JavaType.library(StreamsTypes.STREAM))),
-                    Timing.IN_PLACE));
+        .ifPresent(builder ->
+            invocation.run(
+                builder,
+                List.of(AbstractValue.ofType(JavaType.library(StreamsTypes.STREAM))),
+                Timing.IN_PLACE));
     return Optional.of(AbstractValue.opaque());
   }
 
@@ -166,12 +163,10 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
   private static boolean isSeen(AbstractValue code, List<String> methods, State state) {
     return !code.references().isEmpty()
         && state.objects(code, Instance.class).stream()
-            .allMatch(
-                object ->
-                    object.type().lineage().stream()
-                        .flatMap(type -> type.declaration().methods().stream())
-                        .anyMatch(
-                            each -> methods.contains(each.name()) && each.body().isPresent()));
+            .allMatch(object ->
+                object.type().lineage().stream()
+                    .flatMap(type -> type.declaration().methods().stream())
+                    .anyMatch(each -> methods.contains(each.name()) && each.body().isPresent()));
   }
 
   /** Where code of a topology runs. */
@@ -194,15 +189,14 @@ record TopologyCode(StreamsFacts facts, TopologyFlows flows) {
     private int id() {
       return state
           .singleton(RECORDS)
-          .orElseGet(
-              () -> {
-                int fresh =
-                    state.allocate(
-                        new LibraryObject(
-                            JavaType.library(StreamsTypes.RECORD), Optional.empty(), Map.of()));
-                state.rememberSingleton(RECORDS, fresh);
-                return fresh;
-              });
+          .orElseGet(() -> {
+            int fresh =
+                state.allocate(
+                    new LibraryObject(
+                        JavaType.library(StreamsTypes.RECORD), Optional.empty(), Map.of()));
+            state.rememberSingleton(RECORDS, fresh);
+            return fresh;
+          });
     }
 
     /** Calls the methods of {@code object} that are called one of {@code names}. */

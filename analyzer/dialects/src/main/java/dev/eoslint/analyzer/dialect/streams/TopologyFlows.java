@@ -137,18 +137,16 @@ final class TopologyFlows {
     boolean onlyRepartitions =
         Set.of("repartition", "toTable", "toStream").contains(call.method())
             || call.argumentAs(0, HeapObject.Closure.class)
-                .filter(
-                    it ->
-                        it.code() instanceof Expression.MethodReference same
-                            && same.name().equals("pair"))
+                .filter(it ->
+                    it.code() instanceof Expression.MethodReference same
+                        && same.name().equals("pair"))
                 .isPresent();
     return (SOURCES.contains(call.method()) || onlyRepartitions)
         && call.frame().entered().stream()
             .limit(1)
-            .anyMatch(
-                root ->
-                    root.declaration().annotations().isEmpty()
-                        && StreamsTypes.isUnderConstruction(root.returnType().name()));
+            .anyMatch(root ->
+                root.declaration().annotations().isEmpty()
+                    && StreamsTypes.isUnderConstruction(root.returnType().name()));
   }
 
   /** Returns the argument that must be a function or a supplier of processors, if there is one. */
@@ -184,10 +182,8 @@ final class TopologyFlows {
                 .map(JavaType::name)
                 .anyMatch(StreamsTypes::isUnderConstruction)
             && call.type()
-                .filter(
-                    type ->
-                        type.name().startsWith("java.")
-                            || type.name().startsWith("org.apache.kafka."))
+                .filter(type ->
+                    type.name().startsWith("java.") || type.name().startsWith("org.apache.kafka."))
                 .isEmpty()
             && !Reporting.isReport(call.method());
     Topology topology = topologies.get(build());
@@ -247,14 +243,13 @@ final class TopologyFlows {
         call.frame()
             .method()
             .map(method -> FlowFacts.origin(Flow.Kind.TOPOLOGY, "Kafka Streams", method))
-            .orElseGet(
-                () ->
-                    new Flow.Origin(
-                        Flow.Kind.TOPOLOGY,
-                        "Kafka Streams",
-                        call.frame().type().qualifiedName(),
-                        file,
-                        call.site()));
+            .orElseGet(() ->
+                new Flow.Origin(
+                    Flow.Kind.TOPOLOGY,
+                    "Kafka Streams",
+                    call.frame().type().qualifiedName(),
+                    file,
+                    call.site()));
     return new Topology(facts.flows().add(call.site(), origin), new ArrayList<>());
   }
 
@@ -268,12 +263,11 @@ final class TopologyFlows {
       topics = call.arguments().stream().filter(AbstractValue.Scalar.class::isInstance).skip(1);
     }
     return topics
-        .flatMap(
-            topic ->
-                call.state()
-                    .object(topic, HeapObject.Sequence.class)
-                    .map(list -> list.elements().stream())
-                    .orElseGet(() -> Stream.of(topic)))
+        .flatMap(topic ->
+            call.state()
+                .object(topic, HeapObject.Sequence.class)
+                .map(list -> list.elements().stream())
+                .orElseGet(() -> Stream.of(topic)))
         .map(AbstractValue::asValue);
   }
 
@@ -283,10 +277,9 @@ final class TopologyFlows {
       // A flow without claims is not listed.
       topologies.keySet().retainAll(used);
     }
-    topologies.forEach(
-        (build, topology) ->
-            Optional.ofNullable(unloggedStores.get(build))
-                .ifPresent(call -> topology.flow().note(withoutChangelog(call))));
+    topologies.forEach((build, topology) ->
+        Optional.ofNullable(unloggedStores.get(build))
+            .ifPresent(call -> topology.flow().note(withoutChangelog(call))));
     List<ClientFact> bound =
         topologies.keySet().stream().flatMap(build -> runnersOf(build).stream()).toList();
     List<ClientFact> all = bestSeen(facts.streams().applications());
@@ -294,24 +287,18 @@ final class TopologyFlows {
     boolean onePlace = all.stream().map(ClientFact::creation).distinct().count() == 1;
     List<ClientFact> free =
         all.stream()
-            .filter(
-                each ->
-                    onePlace
-                        || bound.stream()
-                            .noneMatch(other -> other.creation().equals(each.creation())))
+            .filter(each ->
+                onePlace
+                    || bound.stream().noneMatch(other -> other.creation().equals(each.creation())))
             .toList();
-    topologies.forEach(
-        (build, topology) -> {
-          List<ClientFact> own = runnersOf(build);
-          if (own.isEmpty()) {
-            free.forEach(
-                each ->
-                    topology
-                        .flow()
-                        .assumes(each.creation(), "The topology runs with this configuration."));
-          }
-          state(topology, own.isEmpty() ? free : own);
-        });
+    topologies.forEach((build, topology) -> {
+      List<ClientFact> own = runnersOf(build);
+      if (own.isEmpty()) {
+        free.forEach(each ->
+            topology.flow().assumes(each.creation(), "The topology runs with this configuration."));
+      }
+      state(topology, own.isEmpty() ? free : own);
+    });
   }
 
   /** An execution that saw nothing of a configuration adds nothing to one that saw some of it. */

@@ -34,14 +34,11 @@ final class Inputs {
     return query
         ? sql(invocation)
             .map(text -> text.toLowerCase(Locale.ROOT))
-            .filter(
-                text ->
-                    LibraryName.SQL_SELECT.matches(text)
-                        && !LibraryName.SQL_ROW_LIMIT.matches(text))
-            .map(
-                text ->
-                    invocation.newObject(
-                        RESULTS, Map.of(INPUT, AbstractValue.known(ROWS, invocation.site()))))
+            .filter(text ->
+                LibraryName.SQL_SELECT.matches(text) && !LibraryName.SQL_ROW_LIMIT.matches(text))
+            .map(text ->
+                invocation.newObject(
+                    RESULTS, Map.of(INPUT, AbstractValue.known(ROWS, invocation.site()))))
         : Optional.empty();
   }
 

@@ -46,15 +46,14 @@ record Latches(FactCollector facts) {
     State state = invocation.state();
     List<Integer> self = invocation.frame().self().references();
     return state.objectIds().stream()
-        .anyMatch(
-            id ->
-                state
-                    .object(id, Instance.class)
-                    .filter(other -> !self.contains(id))
-                    .map(Instance::fields)
-                    .or(() -> state.object(id, Closure.class).map(Closure::captured))
-                    .filter(values -> holds(values, latch))
-                    .isPresent());
+        .anyMatch(id ->
+            state
+                .object(id, Instance.class)
+                .filter(other -> !self.contains(id))
+                .map(Instance::fields)
+                .or(() -> state.object(id, Closure.class).map(Closure::captured))
+                .filter(values -> holds(values, latch))
+                .isPresent());
   }
 
   private static boolean holds(Map<String, AbstractValue> values, int latch) {

@@ -15,12 +15,11 @@ final class Milliseconds {
   /** Returns a time in milliseconds, given as a number or as a {@code Duration}. */
   static Optional<Long> of(AbstractValue value, State state) {
     return number(value)
-        .or(
-            () ->
-                state
-                    .attribute(value, "nanoseconds")
-                    .flatMap(Milliseconds::number)
-                    .map(TimeUnit.NANOSECONDS::toMillis));
+        .or(() ->
+            state
+                .attribute(value, "nanoseconds")
+                .flatMap(Milliseconds::number)
+                .map(TimeUnit.NANOSECONDS::toMillis));
   }
 
   /** Returns a time in milliseconds, given as a number and a unit. */
@@ -32,11 +31,8 @@ final class Milliseconds {
   static Optional<TimeUnit> unit(AbstractValue value) {
     return value
         .text()
-        .flatMap(
-            text ->
-                Arrays.stream(TimeUnit.values())
-                    .filter(each -> each.name().equals(text))
-                    .findFirst());
+        .flatMap(text ->
+            Arrays.stream(TimeUnit.values()).filter(each -> each.name().equals(text)).findFirst());
   }
 
   private static Optional<Long> number(AbstractValue value) {

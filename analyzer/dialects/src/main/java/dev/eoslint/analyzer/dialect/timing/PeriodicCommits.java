@@ -78,9 +78,8 @@ final class PeriodicCommits implements CallObserver {
     } else if (REPEATING.contains(call.method()) || call.calls("java.util.Timer", "schedule")) {
       running =
           scheduledPeriod(call)
-              .map(
-                  time ->
-                      new Task(new Period(call.site(), time), facts.execution(), detachments + 1));
+              .map(time ->
+                  new Task(new Period(call.site(), time), facts.execution(), detachments + 1));
     }
   }
 
@@ -107,9 +106,8 @@ final class PeriodicCommits implements CallObserver {
   private Optional<Period> periodAround(Invocation call) {
     return running
         .map(Task::period)
-        .or(
-            () ->
-                call.frame().entered().stream().findFirst().flatMap(root -> annotated(root, call)));
+        .or(() ->
+            call.frame().entered().stream().findFirst().flatMap(root -> annotated(root, call)));
   }
 
   /** An executor takes a unit last, and {@code Timer} and Spring's scheduler the period. */
@@ -128,23 +126,20 @@ final class PeriodicCommits implements CallObserver {
     return method.declaration().annotations().stream()
         .filter(annotation -> annotation.simpleName().equals("Scheduled"))
         .findFirst()
-        .flatMap(
-            scheduled ->
-                Stream.of("fixedRate", "fixedDelay", "fixedRateString", "fixedDelayString")
-                    .flatMap(member -> scheduled.member(member).stream())
-                    .findFirst()
-                    .map(value)
-                    .flatMap(
-                        amount ->
-                            Milliseconds.of(
-                                amount,
-                                scheduled
-                                    .member("timeUnit")
-                                    .map(value)
-                                    .orElseGet(
-                                        () ->
-                                            AbstractValue.known("MILLISECONDS", scheduled.site()))))
-                    .map(time -> new Period(scheduled.site(), time)));
+        .flatMap(scheduled ->
+            Stream.of("fixedRate", "fixedDelay", "fixedRateString", "fixedDelayString")
+                .flatMap(member -> scheduled.member(member).stream())
+                .findFirst()
+                .map(value)
+                .flatMap(amount ->
+                    Milliseconds.of(
+                        amount,
+                        scheduled
+                            .member("timeUnit")
+                            .map(value)
+                            .orElseGet(
+                                () -> AbstractValue.known("MILLISECONDS", scheduled.site()))))
+                .map(time -> new Period(scheduled.site(), time)));
   }
 
   /** Adds the hazards, once all commits are known. */

@@ -161,12 +161,11 @@ final class WaitSemantics implements LibrarySemantics {
             && !frame.loops().get(frame.loops().size() - 1).equals(innermost.loop());
     return Optional.of(innermost)
         .filter(iteration -> !loopsInside && !iteration.sources().isEmpty())
-        .filter(
-            iteration ->
-                iteration
-                    .element()
-                    .filter(type -> type.is(RECORD) || isBatchElement(type))
-                    .isPresent());
+        .filter(iteration ->
+            iteration
+                .element()
+                .filter(type -> type.is(RECORD) || isBatchElement(type))
+                .isPresent());
   }
 
   private boolean isBatchElement(JavaType type) {

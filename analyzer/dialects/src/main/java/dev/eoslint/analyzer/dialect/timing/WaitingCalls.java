@@ -78,11 +78,8 @@ final class WaitingCalls {
     if (invocation.calls(REQUEST_BUILDER, TIMEOUT)) {
       invocation
           .receiver()
-          .ifPresent(
-              builder ->
-                  invocation
-                      .state()
-                      .setAttribute(builder, TIMEOUT, invocation.argumentOrOpaque(0)));
+          .ifPresent(builder ->
+              invocation.state().setAttribute(builder, TIMEOUT, invocation.argumentOrOpaque(0)));
     }
   }
 

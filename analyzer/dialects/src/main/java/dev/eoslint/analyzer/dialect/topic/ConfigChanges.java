@@ -71,14 +71,13 @@ record ConfigChanges(TopicReports reports) {
     changes
         .map(ConfigMap::entries)
         .orElseGet(Map::of)
-        .forEach(
-            (resource, change) -> {
-              if (resource.startsWith(TOPIC) && !change.conditional()) {
-                AbstractValue name =
-                    AbstractValue.known(resource.substring(TOPIC.length()), invocation.site());
-                reports.add(name, settings(change.value(), state), invocation);
-              }
-            });
+        .forEach((resource, change) -> {
+          if (resource.startsWith(TOPIC) && !change.conditional()) {
+            AbstractValue name =
+                AbstractValue.known(resource.substring(TOPIC.length()), invocation.site());
+            reports.add(name, settings(change.value(), state), invocation);
+          }
+        });
   }
 
   private static ConfigMap settings(AbstractValue change, State state) {

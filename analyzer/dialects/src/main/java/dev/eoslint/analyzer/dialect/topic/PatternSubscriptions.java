@@ -28,11 +28,10 @@ public record PatternSubscriptions(FactCollector facts) implements LibrarySemant
   public void observe(Invocation call) {
     if (call.method().equals("subscribe")) {
       expressionOf(call.argumentOrOpaque(0), call.state())
-          .ifPresent(
-              pattern ->
-                  call.receivers().stream()
-                      .flatMap(id -> facts.client(id).stream())
-                      .forEach(consumer -> consumer.addTopicPattern(pattern.asValue())));
+          .ifPresent(pattern ->
+              call.receivers().stream()
+                  .flatMap(id -> facts.client(id).stream())
+                  .forEach(consumer -> consumer.addTopicPattern(pattern.asValue())));
     }
   }
 

@@ -132,10 +132,9 @@ final class StoredValues {
             .map(code -> code.expression().arguments()),
         caller
             .find(Statement.ConstructorCall.class)
-            .filter(
-                any ->
-                    callee.declaration().isConstructor()
-                        && caller.owner().lineage().contains(callee.owner()))
+            .filter(any ->
+                callee.declaration().isConstructor()
+                    && caller.owner().lineage().contains(callee.owner()))
             .map(Statement.ConstructorCall::arguments));
   }
 

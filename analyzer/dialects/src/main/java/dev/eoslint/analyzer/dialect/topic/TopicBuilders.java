@@ -73,12 +73,10 @@ record TopicBuilders(TopicReports reports) {
   private static Optional<AbstractValue> assigned(Invocation invocation) {
     invocation
         .receiver()
-        .ifPresent(
-            builder ->
-                invocation
-                    .state()
-                    .setAttribute(
-                        builder, ASSIGNED, AbstractValue.known("true", invocation.site())));
+        .ifPresent(builder ->
+            invocation
+                .state()
+                .setAttribute(builder, ASSIGNED, AbstractValue.known("true", invocation.site())));
     return invocation.receiver();
   }
 

@@ -29,9 +29,8 @@ record TopicReports(FactCollector facts) {
   void add(AbstractValue name, ConfigMap settings, Invocation invocation) {
     if (!settings.entries().isEmpty() && !ConditionalBeans.isAround(invocation.frame())) {
       names(name.asValue())
-          .forEach(
-              each ->
-                  facts.see(new TopicFact(each, invocation.site(), ConfigView.settings(settings))));
+          .forEach(each ->
+              facts.see(new TopicFact(each, invocation.site(), ConfigView.settings(settings))));
     }
   }
 

@@ -127,20 +127,17 @@ final class ConfigSemantics implements ThirdPartySemantics {
       case "getString", "getInt", "getLong", "getNumber", "getDouble", "getAnyRef" ->
           leaf.map(found -> AbstractValue.of(found.value()));
       case "getBoolean" ->
-          leaf.map(
-              found ->
-                  Scalars.map(
-                      new AbstractValue.Scalar(found.value(), Set.of()),
-                      text -> Boolean.toString(Set.of("true", "yes", "on").contains(text))));
+          leaf.map(found ->
+              Scalars.map(
+                  new AbstractValue.Scalar(found.value(), Set.of()),
+                  text -> Boolean.toString(Set.of("true", "yes", "on").contains(text))));
       case "getValue" -> leaf.map(found -> wrapped(AbstractValue.of(found.value()), call));
       case "getStringList" ->
           leaf.filter(found -> !found.items().isEmpty())
-              .map(
-                  found ->
-                      call.state()
-                          .reference(
-                              Sequence.ofJust(
-                                  found.items().stream().map(AbstractValue::of).toList())));
+              .map(found ->
+                  call.state()
+                      .reference(
+                          Sequence.ofJust(found.items().stream().map(AbstractValue::of).toList())));
       case "hasPath" ->
           isPresent(settings, path)
               .map(present -> AbstractValue.known(present.toString(), call.site()));
@@ -163,11 +160,10 @@ final class ConfigSemantics implements ThirdPartySemantics {
     Map<String, AbstractValue> members = new LinkedHashMap<>();
     settings
         .leaves()
-        .forEach(
-            (path, leaf) ->
-                members.put(
-                    path.get(0),
-                    path.size() == 1 ? AbstractValue.of(leaf.value()) : AbstractValue.opaque()));
+        .forEach((path, leaf) ->
+            members.put(
+                path.get(0),
+                path.size() == 1 ? AbstractValue.of(leaf.value()) : AbstractValue.opaque()));
     return switch (call.method()) {
       case "entrySet" -> Optional.of(entries(members, settings.complete(), call));
       case UNWRAPPED -> {
@@ -200,11 +196,9 @@ final class ConfigSemantics implements ThirdPartySemantics {
     if (!complete) {
       entries.add(MapEntries.create(AbstractValue.opaque(), AbstractValue.opaque(), call));
     }
-    values.forEach(
-        (key, value) ->
-            entries.add(
-                MapEntries.create(
-                    AbstractValue.known(key, call.site()), wrapped(value, call), call)));
+    values.forEach((key, value) ->
+        entries.add(
+            MapEntries.create(AbstractValue.known(key, call.site()), wrapped(value, call), call)));
     return call.state().reference(Sequence.ofJust(entries));
   }
 

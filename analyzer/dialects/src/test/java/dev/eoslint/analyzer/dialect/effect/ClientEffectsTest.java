@@ -236,11 +236,10 @@ class ClientEffectsTest {
         .singleElement()
         .matches(effect -> !effect.isUnguarded())
         .extracting(Effect::guardsElsewhere)
-        .satisfies(
-            guards ->
-                assertThat(guards)
-                    .isNotEmpty()
-                    .allMatch(guard -> guard.domain().filter(domain::equals).isPresent()));
+        .satisfies(guards ->
+            assertThat(guards)
+                .isNotEmpty()
+                .allMatch(guard -> guard.domain().filter(domain::equals).isPresent()));
   }
 
   @Test

@@ -88,16 +88,11 @@ class DeclaredClientTest {
                     + " redis.opsForValue().increment(record.key());"))
         .filteredOn(effect -> effect.call().equals("ValueOperations.increment"))
         .singleElement()
-        .satisfies(
-            effect ->
-                assertThat(effect.guardsElsewhere())
-                    .singleElement()
-                    .matches(
-                        guard ->
-                            guard
-                                .domain()
-                                .filter(FailureDomain.RELATIONAL_DATABASE::equals)
-                                .isPresent()));
+        .satisfies(effect ->
+            assertThat(effect.guardsElsewhere())
+                .singleElement()
+                .matches(guard ->
+                    guard.domain().filter(FailureDomain.RELATIONAL_DATABASE::equals).isPresent()));
   }
 
   @Test

@@ -161,13 +161,12 @@ class HttpEffectsTest {
     assertThat(effects).singleElement().matches(Effect::isUnguarded);
     assertThat(effects.get(0).evidence())
         .singleElement()
-        .satisfies(
-            evidence -> {
-              assertThat(evidence.accepted()).isFalse();
-              assertThat(evidence.description())
-                  .startsWith("the header 'Idempotency-Key' comes from")
-                  .endsWith("and changes on every retry");
-            });
+        .satisfies(evidence -> {
+          assertThat(evidence.accepted()).isFalse();
+          assertThat(evidence.description())
+              .startsWith("the header 'Idempotency-Key' comes from")
+              .endsWith("and changes on every retry");
+        });
   }
 
   @Test

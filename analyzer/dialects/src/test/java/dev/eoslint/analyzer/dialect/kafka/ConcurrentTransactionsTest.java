@@ -46,13 +46,12 @@ final class ConcurrentTransactionsTest {
 
     assertThat(code.protocol().concurrentTransactions())
         .singleElement()
-        .satisfies(
-            transaction -> {
-              assertThat(code.line(transaction.begin())).isEqualTo("producer.beginTransaction();");
-              assertThat(code.line(transaction.started())).isEqualTo("for (String name : args) {");
-              assertThat(code.line(transaction.producer().orElseThrow()))
-                  .isEqualTo("return new KafkaProducer<>(settings);");
-            });
+        .satisfies(transaction -> {
+          assertThat(code.line(transaction.begin())).isEqualTo("producer.beginTransaction();");
+          assertThat(code.line(transaction.started())).isEqualTo("for (String name : args) {");
+          assertThat(code.line(transaction.producer().orElseThrow()))
+              .isEqualTo("return new KafkaProducer<>(settings);");
+        });
   }
 
   @Test

@@ -52,11 +52,10 @@ final class RequestTransactionsTest {
   void requestsShareTheProducerOfABean() {
     assertThat(found(SERVICE, "public", ""))
         .singleElement()
-        .satisfies(
-            transaction -> {
-              assertThat(transaction.threads()).isEqualTo(Threads.REQUESTS);
-              assertThat(transaction.producer()).isPresent();
-            });
+        .satisfies(transaction -> {
+          assertThat(transaction.threads()).isEqualTo(Threads.REQUESTS);
+          assertThat(transaction.producer()).isPresent();
+        });
   }
 
   @ParameterizedTest

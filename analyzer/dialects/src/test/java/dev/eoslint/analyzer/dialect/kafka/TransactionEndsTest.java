@@ -113,12 +113,11 @@ final class TransactionEndsTest {
     assertThat(code.application().transactions().get(0).ends(Outcome.BEGUN_AGAIN))
         .flatExtracting(end -> end.caught().stream().toList())
         .isNotEmpty()
-        .allSatisfy(
-            caught -> {
-              assertThat(caught.onlyReports()).isTrue();
-              assertThat(code.line(caught.handler())).contains("catch (SerializationException");
-              assertThat(code.line(caught.protectedBlock())).isEqualTo("try {");
-            });
+        .allSatisfy(caught -> {
+          assertThat(caught.onlyReports()).isTrue();
+          assertThat(code.line(caught.handler())).contains("catch (SerializationException");
+          assertThat(code.line(caught.protectedBlock())).isEqualTo("try {");
+        });
   }
 
   @Test

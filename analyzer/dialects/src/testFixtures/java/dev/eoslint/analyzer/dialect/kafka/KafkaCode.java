@@ -115,13 +115,12 @@ public final class KafkaCode {
   /** Returns the states that the producer can be in before each call of this kind. */
   List<String> before(ProducerCall.Kind kind) {
     return protocol().calls(kind).stream()
-        .map(
-            call ->
-                call.before().stream()
-                    .map(this::describe)
-                    .sorted()
-                    .distinct()
-                    .collect(Collectors.joining(" | ")))
+        .map(call ->
+            call.before().stream()
+                .map(this::describe)
+                .sorted()
+                .distinct()
+                .collect(Collectors.joining(" | ")))
         .toList();
   }
 

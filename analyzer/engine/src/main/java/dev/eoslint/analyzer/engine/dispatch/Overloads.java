@@ -66,13 +66,12 @@ public final class Overloads {
     Method declared = method.declaration();
     int fixed = declared.parameters().size() - (declared.variableArity() ? 1 : 0);
     return IntStream.range(0, Math.min(fixed, arguments.size()))
-        .allMatch(
-            index ->
-                Optional.of(TypeArguments.seenFrom(type, method.owner(), parameter(method, index)))
-                    .filter(wanted -> wanted.arrayDepth() == 0)
-                    .flatMap(JavaType::symbol)
-                    .map(wanted -> ObjectClasses.mayBe(arguments.get(index), wanted, state))
-                    .orElse(true));
+        .allMatch(index ->
+            Optional.of(TypeArguments.seenFrom(type, method.owner(), parameter(method, index)))
+                .filter(wanted -> wanted.arrayDepth() == 0)
+                .flatMap(JavaType::symbol)
+                .map(wanted -> ObjectClasses.mayBe(arguments.get(index), wanted, state))
+                .orElse(true));
   }
 
   /** Of unrelated types, a class wins over an interface. */
@@ -84,15 +83,12 @@ public final class Overloads {
         && (lower.lineage().contains(upper) || (upper.isInterface() && !lower.isInterface()))
         && count == other.declaration().parameters().size()
         && IntStream.range(0, count)
-            .allMatch(
-                index -> {
-                  JavaType own = parameter(one, index);
-                  JavaType inherited =
-                      TypeArguments.seenFrom(lower, upper, parameter(other, index));
-                  return own.name().equals(inherited.name())
-                      || (inherited.isVariable()
-                          && (own.isVariable() || own.is("java.lang.Object")));
-                });
+            .allMatch(index -> {
+              JavaType own = parameter(one, index);
+              JavaType inherited = TypeArguments.seenFrom(lower, upper, parameter(other, index));
+              return own.name().equals(inherited.name())
+                  || (inherited.isVariable() && (own.isVariable() || own.is("java.lang.Object")));
+            });
   }
 
   private static JavaType parameter(MethodSymbol method, int index) {

@@ -442,11 +442,10 @@ public sealed interface AbstractValue {
                 > 1;
     return Selection.join(
         present.stream()
-            .map(
-                each ->
-                    differ && each.selection().equals(Selection.UNSEEN) && !each.equals(opaque())
-                        ? Selection.BY_BRANCH
-                        : each.selection())
+            .map(each ->
+                differ && each.selection().equals(Selection.UNSEEN) && !each.equals(opaque())
+                    ? Selection.BY_BRANCH
+                    : each.selection())
             .toList());
   }
 
@@ -478,10 +477,9 @@ public sealed interface AbstractValue {
       return types.stream().findFirst();
     } else if (types.stream().allMatch(type -> type.symbol().isPresent())) {
       return types.get(0).symbol().orElseThrow().lineage().stream()
-          .filter(
-              parent ->
-                  types.stream()
-                      .allMatch(type -> type.symbol().orElseThrow().lineage().contains(parent)))
+          .filter(parent ->
+              types.stream()
+                  .allMatch(type -> type.symbol().orElseThrow().lineage().contains(parent)))
           .findFirst()
           .map(JavaType::of);
     }

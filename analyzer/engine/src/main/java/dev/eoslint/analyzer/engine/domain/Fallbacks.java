@@ -55,9 +55,8 @@ final class Fallbacks {
   private static boolean repeatsDefault(Value value, List<Value> alternatives) {
     return value.text().isPresent()
         && alternatives.stream()
-            .anyMatch(
-                other ->
-                    other instanceof Value.External && other.textByDefault().equals(value.text()));
+            .anyMatch(other ->
+                other instanceof Value.External && other.textByDefault().equals(value.text()));
   }
 
   /**

@@ -219,14 +219,13 @@ public record Frame(
   /** Returns the scopes that do not come from a statement, such as listeners and transactions. */
   public List<EnclosingScope> frameworkScopes() {
     return scopes.stream()
-        .filter(
-            scope ->
-                !(scope instanceof Lock
-                    || scope instanceof Iteration
-                    || scope instanceof Repetition
-                    || scope instanceof ExceptionHandler
-                    || scope instanceof PerhapsRun
-                    || scope instanceof Awaited))
+        .filter(scope ->
+            !(scope instanceof Lock
+                || scope instanceof Iteration
+                || scope instanceof Repetition
+                || scope instanceof ExceptionHandler
+                || scope instanceof PerhapsRun
+                || scope instanceof Awaited))
         .toList();
   }
 
@@ -375,19 +374,18 @@ public record Frame(
    */
   public Frame onWaitingThread() {
     return innermost(Joined.class)
-        .map(
-            joined ->
-                changed(
-                    joined.loops(),
-                    conditions,
-                    conditionsAroundLoop,
-                    Stream.concat(
-                            joined.scopes().stream(),
-                            scopes.stream().filter(scope -> !(scope instanceof Joined)))
-                        .toList(),
-                    handled,
-                    joined.detachments(),
-                    repeatedElsewhere))
+        .map(joined ->
+            changed(
+                joined.loops(),
+                conditions,
+                conditionsAroundLoop,
+                Stream.concat(
+                        joined.scopes().stream(),
+                        scopes.stream().filter(scope -> !(scope instanceof Joined)))
+                    .toList(),
+                handled,
+                joined.detachments(),
+                repeatedElsewhere))
         .orElse(this);
   }
 

@@ -86,22 +86,18 @@ public final class LocalVariables {
     Map<String, AbstractValue> common = new LinkedHashMap<>();
     values
         .view()
-        .forEach(
-            (name, value) ->
-                other
-                    .get(name)
-                    .ifPresent(there -> common.put(name, AbstractValue.join(value, there))));
+        .forEach((name, value) ->
+            other.get(name).ifPresent(there -> common.put(name, AbstractValue.join(value, there))));
     values = SharedMap.of(common);
   }
 
   /** Gives the object {@code id} the name {@code name}. */
   public void rename(int id, int name) {
     Map.copyOf(values.view())
-        .forEach(
-            (variable, value) -> {
-              if (value.references().contains(id)) {
-                values.put(variable, value.renamed(id, name));
-              }
-            });
+        .forEach((variable, value) -> {
+          if (value.references().contains(id)) {
+            values.put(variable, value.renamed(id, name));
+          }
+        });
   }
 }

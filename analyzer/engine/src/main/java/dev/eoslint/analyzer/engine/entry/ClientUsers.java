@@ -23,10 +23,9 @@ record ClientUsers(JavaProject project, ClientCallers callers) {
   /** Returns the same, and the files that use such a member through a supertype. */
   Stream<SourceFile> virtual(List<TypeSymbol> types, Predicate<SourceFile> among) {
     return types.stream()
-        .flatMap(
-            type ->
-                type.lineage().stream()
-                    .flatMap(declared -> using(declared, callers.namesIn(type), among)));
+        .flatMap(type ->
+            type.lineage().stream()
+                .flatMap(declared -> using(declared, callers.namesIn(type), among)));
   }
 
   /** Returns the files that name the type of {@code method}, or one above it, and the method. */

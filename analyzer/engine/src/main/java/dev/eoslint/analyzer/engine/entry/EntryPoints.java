@@ -169,12 +169,11 @@ public final class EntryPoints {
     return types.stream()
         .flatMap(
             type -> type.declaredMethods(method -> hasCode(method) && !isDead(method, mentioned)))
-        .filter(
-            method ->
-                outer.contains(method.owner())
-                    ? repeatsPoll(method)
-                        || (callers.contains(method) && (filter.marks(method) || isMain(method)))
-                    : isNearClient(method))
+        .filter(method ->
+            outer.contains(method.owner())
+                ? repeatsPoll(method)
+                    || (callers.contains(method) && (filter.marks(method) || isMain(method)))
+                : isNearClient(method))
         .toList();
   }
 

@@ -181,15 +181,13 @@ final class Mentions {
     }
     return scope
         .variableName()
-        .flatMap(
-            name ->
-                declaredType(scope)
-                    .map(type -> type.isInferred() ? ANY_TYPE : qualified(type.name()))
-                    .or(
-                        () ->
-                            Optional.of(name)
-                                .filter(own -> Character.isUpperCase(own.charAt(0)))
-                                .map(this::qualified)))
+        .flatMap(name ->
+            declaredType(scope)
+                .map(type -> type.isInferred() ? ANY_TYPE : qualified(type.name()))
+                .or(() ->
+                    Optional.of(name)
+                        .filter(own -> Character.isUpperCase(own.charAt(0)))
+                        .map(this::qualified)))
         .orElse(ANY_TYPE);
   }
 

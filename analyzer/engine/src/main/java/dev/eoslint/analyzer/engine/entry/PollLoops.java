@@ -39,10 +39,9 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
       if (seen.add(callee)) {
         methodsOf(users.apply(callee))
             .filter(caller -> caller.mayCall(callee))
-            .forEach(
-                caller ->
-                    (repeats(caller, call -> caller.part(call).mayCall(callee)) ? loops : open)
-                        .add(caller));
+            .forEach(caller ->
+                (repeats(caller, call -> caller.part(call).mayCall(callee)) ? loops : open)
+                    .add(caller));
       }
     }
     return loops;
@@ -56,11 +55,10 @@ record PollLoops(ClientCallers callers, Function<MethodSymbol, List<TypeSymbol>>
   private boolean pollsOnce(MethodSymbol method) {
     return callers.contains(method)
         && Mentions.in(method).callees().stream()
-            .anyMatch(
-                callee ->
-                    callee.member().equals("poll")
-                        && (callee.type().equals(Mentions.ANY_TYPE)
-                            || callers.isClient(JavaType.library(callee.type()))))
+            .anyMatch(callee ->
+                callee.member().equals("poll")
+                    && (callee.type().equals(Mentions.ANY_TYPE)
+                        || callers.isClient(JavaType.library(callee.type()))))
         && !repeats(method, call -> call.name().equals("poll"));
   }
 

@@ -28,14 +28,13 @@ public final class Worklist {
 
   /** Queues {@code methods}; their order breaks ties. */
   public Worklist(List<MethodSymbol> methods) {
-    methods.forEach(
-        method -> {
-          Set<String> called = CalledNames.in(method.declaration());
-          Entry entry = new Entry(waiting.size(), method, CalledNames.of(method), called);
-          waiting.put(method, entry);
-          byName.computeIfAbsent(entry.name(), unused -> new ArrayList<>()).add(entry);
-          called.forEach(name -> callers.merge(name, 1, Integer::sum));
-        });
+    methods.forEach(method -> {
+      Set<String> called = CalledNames.in(method.declaration());
+      Entry entry = new Entry(waiting.size(), method, CalledNames.of(method), called);
+      waiting.put(method, entry);
+      byName.computeIfAbsent(entry.name(), unused -> new ArrayList<>()).add(entry);
+      called.forEach(name -> callers.merge(name, 1, Integer::sum));
+    });
     waiting.values().forEach(this::noteIfUncalled);
   }
 

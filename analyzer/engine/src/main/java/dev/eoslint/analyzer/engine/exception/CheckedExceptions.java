@@ -117,12 +117,11 @@ public final class CheckedExceptions {
   /** Returns the type of the last receiver in a chain of calls that has a known type. */
   private static Optional<JavaType> receiverOf(TypedExpression call, TypeSymbol scope) {
     return call.receiver()
-        .flatMap(
-            receiver ->
-                receiver
-                    .likelyType()
-                    .or(() -> receiver.expression().variableName().flatMap(scope::resolveName))
-                    .or(() -> receiverOf(receiver, scope)));
+        .flatMap(receiver ->
+            receiver
+                .likelyType()
+                .or(() -> receiver.expression().variableName().flatMap(scope::resolveName))
+                .or(() -> receiverOf(receiver, scope)));
   }
 
   private static Optional<Checked> listed(JavaType type, String method) {

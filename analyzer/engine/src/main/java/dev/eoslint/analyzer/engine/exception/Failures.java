@@ -49,10 +49,9 @@ public final class Failures {
             .toList();
     return declared.isEmpty()
         || declared.stream()
-            .anyMatch(
-                method ->
-                    method.modifiers().contains(Method.THROWS)
-                        || Guess.DEFERRED_RESULT_TYPE.matches(method.returnType().simpleName()));
+            .anyMatch(method ->
+                method.modifiers().contains(Method.THROWS)
+                    || Guess.DEFERRED_RESULT_TYPE.matches(method.returnType().simpleName()));
   }
 
   /** An exception of the project is what its base class in a library is. */
@@ -79,9 +78,8 @@ public final class Failures {
   public static List<String> rejectionsAmong(Set<String> handled) {
     return handled.stream()
         .map(Exceptions::nameOf)
-        .filter(
-            name ->
-                name.equals("IllegalArgumentException") || Guess.BAD_RECORD_EXCEPTION.matches(name))
+        .filter(name ->
+            name.equals("IllegalArgumentException") || Guess.BAD_RECORD_EXCEPTION.matches(name))
         .sorted()
         .toList();
   }

@@ -81,11 +81,10 @@ record Assignments(Interpreter interpreter) {
   private AbstractValue read(
       Expression target, Optional<AbstractValue> holder, ExecutionContext at) {
     return holder
-        .map(
-            object ->
-                target instanceof Expression.Select select
-                    ? interpreter.names().fieldOf(object, select, at)
-                    : Sequences.slot(object, at.state()))
+        .map(object ->
+            target instanceof Expression.Select select
+                ? interpreter.names().fieldOf(object, select, at)
+                : Sequences.slot(object, at.state()))
         .orElseGet(() -> interpreter.evaluate(target, at));
   }
 
@@ -97,11 +96,10 @@ record Assignments(Interpreter interpreter) {
       Optional<JavaType> type =
           interpreter
               .declaredType(target, at)
-              .filter(
-                  known ->
-                      known.symbol().isEmpty()
-                          && known.name().contains(".")
-                          && !known.name().startsWith("java."));
+              .filter(known ->
+                  known.symbol().isEmpty()
+                      && known.name().contains(".")
+                      && !known.name().startsWith("java."));
       if (type.isPresent()) {
         return opaque.as(type);
       }

@@ -29,17 +29,16 @@ final class AtomicFlags {
       return;
     }
     setBy(call, at)
-        .ifPresent(
-            flag -> {
-              AbstractValue value = arguments.get(arguments.size() - 1);
+        .ifPresent(flag -> {
+          AbstractValue value = arguments.get(arguments.size() - 1);
 
-              at.state().forgetFlag(flag);
-              // compareAndSet(true, true) leaves a false flag as it is.
-              if ((value.isKnown(true) || value.isKnown(false))
-                  && (arguments.size() == 1 || arguments.get(0).isKnown(value.isKnown(false)))) {
-                at.state().protocol().assume(flag, value.isKnown(true));
-              }
-            });
+          at.state().forgetFlag(flag);
+          // compareAndSet(true, true) leaves a false flag as it is.
+          if ((value.isKnown(true) || value.isKnown(false))
+              && (arguments.size() == 1 || arguments.get(0).isKnown(value.isKnown(false)))) {
+            at.state().protocol().assume(flag, value.isKnown(true));
+          }
+        });
   }
 
   /**

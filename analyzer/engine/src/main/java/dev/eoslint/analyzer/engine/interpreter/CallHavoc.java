@@ -39,11 +39,10 @@ record CallHavoc(FieldChanges fieldChanges) {
     for (int id : AbstractValue.referencesOf(arguments)) {
       state
           .object(id, Closure.class)
-          .ifPresent(
-              closure -> {
-                given.addAll(closure.captured().values());
-                given.add(closure.self());
-              });
+          .ifPresent(closure -> {
+            given.addAll(closure.captured().values());
+            given.add(closure.self());
+          });
     }
     Set<Integer> reached = new TreeSet<>();
     given.forEach(value -> reached.addAll(Sources.reachable(value, state)));
@@ -70,13 +69,12 @@ record CallHavoc(FieldChanges fieldChanges) {
     for (Instance instance : state.objects(object, Instance.class)) {
       instance
           .fields()
-          .forEach(
-              (name, value) -> {
-                Optional<FieldSymbol> field = instance.type().field(name);
-                if (field.isPresent() && canChange(field.get(), value, constructed, state)) {
-                  Fields.write(object, name, AbstractValue.derivedFrom(value.sources()), state);
-                }
-              });
+          .forEach((name, value) -> {
+            Optional<FieldSymbol> field = instance.type().field(name);
+            if (field.isPresent() && canChange(field.get(), value, constructed, state)) {
+              Fields.write(object, name, AbstractValue.derivedFrom(value.sources()), state);
+            }
+          });
     }
   }
 

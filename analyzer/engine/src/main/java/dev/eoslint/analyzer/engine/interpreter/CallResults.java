@@ -57,9 +57,8 @@ final class CallResults {
         .filter(test -> isBoolean || test.negated() || test.isComparison())
         .filter(test -> !isLast(test.flag(), at.state()) && !test.flag().isAbout(held))
         .reduce((variableOfTest, origin) -> origin)
-        .ifPresent(
-            test ->
-                at.state().protocol().noteCopy(held, new Flag.Copy(test.flag(), test.negated())));
+        .ifPresent(test ->
+            at.state().protocol().noteCopy(held, new Flag.Copy(test.flag(), test.negated())));
   }
 
   /** Notes that the current call returns {@code result}, to which {@code value} evaluates. */

@@ -76,23 +76,20 @@ final class CallSummaries {
     List<CallSummary> all = summaries.computeIfAbsent(method, first -> new ArrayList<>());
     List<CallSummary> fitting =
         all.stream()
-            .filter(
-                known ->
-                    known.reach() == Relevance.Reach.NOTHING
-                        || interpreter.budget().taken() > EXACT_STEPS)
+            .filter(known ->
+                known.reach() == Relevance.Reach.NOTHING
+                    || interpreter.budget().taken() > EXACT_STEPS)
             .filter(known -> known.fits(surroundings, frame, at.state()))
             // A flag may have kept the earlier run from the client, as in "if (!open) begin();".
-            .filter(
-                known ->
-                    !interpreter.relevance().leadsToClient(method)
-                        || known.hasAssumptionsOf(at.state()))
+            .filter(known ->
+                !interpreter.relevance().leadsToClient(method)
+                    || known.hasAssumptionsOf(at.state()))
             .toList();
     return reuse(fitting, inputs, frame, at)
         .map(result -> result.withSources(AbstractValue.union(arguments)))
-        .or(
-            () ->
-                heavy.call(
-                    method, inputs, at, () -> observe(all, surroundings, inputs, frame, at, body)));
+        .or(() ->
+            heavy.call(
+                method, inputs, at, () -> observe(all, surroundings, inputs, frame, at, body)));
   }
 
   private Optional<AbstractValue> reuse(

@@ -87,9 +87,8 @@ record CallSummary(
   boolean hasAssumptionsOf(State state) {
     return before.protocol().assumptions().entrySet().stream()
         .filter(assumed -> !assumed.getKey().local())
-        .allMatch(
-            assumed ->
-                state.protocol().assumed(assumed.getKey()).equals(Optional.of(assumed.getValue())));
+        .allMatch(assumed ->
+            state.protocol().assumed(assumed.getKey()).equals(Optional.of(assumed.getValue())));
   }
 
   /** Does what the run did, to the {@code counterparts} of its inputs; returns its result. */

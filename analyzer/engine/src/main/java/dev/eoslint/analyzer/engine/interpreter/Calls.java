@@ -123,9 +123,8 @@ record Calls(Interpreter interpreter) {
     return interpreter
         .declaredType(written, at)
         .filter(type -> type.arrayDepth() == 0 && type.symbol().isPresent())
-        .filter(
-            type ->
-                !at.frame().isStartup() || !interpreter.callTargets().rivalBeans(type).isEmpty())
+        .filter(type ->
+            !at.frame().isStartup() || !interpreter.callTargets().rivalBeans(type).isEmpty())
         .<AbstractValue>map(type -> opaque.as(Optional.of(type)))
         .orElse(value);
   }
@@ -162,9 +161,8 @@ record Calls(Interpreter interpreter) {
   private static boolean lacksType(AbstractValue.Opaque value) {
     return value
         .type()
-        .filter(
-            type ->
-                !type.isVariable() && (!type.is("java.util.Set") || !type.arguments().isEmpty()))
+        .filter(type ->
+            !type.isVariable() && (!type.is("java.util.Set") || !type.arguments().isEmpty()))
         .isEmpty();
   }
 
@@ -228,10 +226,9 @@ record Calls(Interpreter interpreter) {
     // A private or static method is not overridden.
     boolean virtual =
         choose(scope.type(), call, at)
-            .filter(
-                method ->
-                    method.declaration().isStatic()
-                        || method.declaration().modifiers().contains("private"))
+            .filter(method ->
+                method.declaration().isStatic()
+                    || method.declaration().modifiers().contains("private"))
             .isEmpty();
     return interpreter
         .dispatch()
@@ -241,11 +238,10 @@ record Calls(Interpreter interpreter) {
             call,
             at)
         .or(() -> callOfEnum(scope.type(), call, at))
-        .or(
-            () ->
-                CollectionInitialisers.mayInherit(scope, call.name(), at.state())
-                    ? interpreter.libraryCalls().askSuperTypes(scope.type(), scope.self(), call, at)
-                    : Optional.empty());
+        .or(() ->
+            CollectionInitialisers.mayInherit(scope, call.name(), at.state())
+                ? interpreter.libraryCalls().askSuperTypes(scope.type(), scope.self(), call, at)
+                : Optional.empty());
   }
 
   private static TypeSymbol dynamicType(
@@ -305,18 +301,17 @@ record Calls(Interpreter interpreter) {
     return interpreter
         .libraryCalls()
         .askSuperTypes(type, self, call, at)
-        .orElseGet(
-            () -> {
-              // A clone shares what its original holds.
-              Escapes.share(self, at.state());
-              interpreter.notFollowed(
-                  UnfollowedCall.Reason.NOT_IN_VIEW,
-                  type.superTypes().stream().findFirst(),
-                  Optional.empty(),
-                  call,
-                  at);
-              return AbstractValue.opaque();
-            });
+        .orElseGet(() -> {
+          // A clone shares what its original holds.
+          Escapes.share(self, at.state());
+          interpreter.notFollowed(
+              UnfollowedCall.Reason.NOT_IN_VIEW,
+              type.superTypes().stream().findFirst(),
+              Optional.empty(),
+              call,
+              at);
+          return AbstractValue.opaque();
+        });
   }
 
   private AbstractValue callStatic(JavaType type, EvaluatedCall call, ExecutionContext at) {
@@ -404,17 +399,13 @@ record Calls(Interpreter interpreter) {
   /** Returns whether the first argument of {@code Order::key} is what the method is called on. */
   private boolean takesReceiver(JavaType type, EvaluatedCall call, ExecutionContext at) {
     return type.symbol()
-        .map(
-            symbol ->
-                choose(symbol, call, at)
-                    .filter(method -> method.declaration().isStatic())
-                    .isEmpty())
-        .orElseGet(
-            () ->
-                call.arguments().size() == 1
-                    ? !type.is("java.util.Objects")
-                        && !LibraryName.CONVERTING_METHOD.matches(call.name())
-                    : LibraryMethod.WRITES_MAP.has(call.name())
-                        && at.state().object(call.arguments().get(0), ConfigMap.class).isPresent());
+        .map(symbol ->
+            choose(symbol, call, at).filter(method -> method.declaration().isStatic()).isEmpty())
+        .orElseGet(() ->
+            call.arguments().size() == 1
+                ? !type.is("java.util.Objects")
+                    && !LibraryName.CONVERTING_METHOD.matches(call.name())
+                : LibraryMethod.WRITES_MAP.has(call.name())
+                    && at.state().object(call.arguments().get(0), ConfigMap.class).isPresent());
   }
 }

@@ -87,11 +87,10 @@ final class Candidates {
     return fitting.size() < 2
         ? fitting.size() < all.size()
         : IntStream.range(0, call.arguments().size())
-            .anyMatch(
-                index ->
-                    call.arguments().get(index) instanceof AbstractValue.Choice choice
-                        && choice.alternatives().stream()
-                            .anyMatch(object -> takersOf(index, object).equals(List.of(type))));
+            .anyMatch(index ->
+                call.arguments().get(index) instanceof AbstractValue.Choice choice
+                    && choice.alternatives().stream()
+                        .anyMatch(object -> takersOf(index, object).equals(List.of(type))));
   }
 
   private List<TypeSymbol> takersOf(int index, AbstractValue object) {
@@ -113,9 +112,8 @@ final class Candidates {
         && (isConditional(type)
             || annotationsOf(type).anyMatch("Primary"::equals)
             || fitting.stream()
-                .allMatch(
-                    other ->
-                        other.equals(type) || !framework.manages(other) || isConditional(other)));
+                .allMatch(other ->
+                    other.equals(type) || !framework.manages(other) || isConditional(other)));
   }
 
   private boolean isConditional(TypeSymbol bean) {
@@ -127,11 +125,10 @@ final class Candidates {
     return Stream.concat(
             bean.declaration().annotations().stream(),
             interpreter.framework().makerOf(bean).stream()
-                .flatMap(
-                    maker ->
-                        Stream.concat(
-                            maker.declaration().annotations().stream(),
-                            maker.owner().declaration().annotations().stream())))
+                .flatMap(maker ->
+                    Stream.concat(
+                        maker.declaration().annotations().stream(),
+                        maker.owner().declaration().annotations().stream())))
         .map(Annotation::simpleName);
   }
 

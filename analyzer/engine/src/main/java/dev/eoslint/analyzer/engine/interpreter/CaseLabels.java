@@ -63,16 +63,14 @@ record CaseLabels(
               selecting.map(Selecting::flags).orElseGet(List::of), Typestate::whenPerhapsToldApart);
     }
     Map<Site, Boolean> matches = new HashMap<>();
-    selected.ifPresent(
-        text ->
-            choice.cases().stream()
-                .flatMap(each -> each.labels().stream())
-                .forEach(
-                    label ->
-                        (selector instanceof AbstractValue.Scalar
-                                ? Operators.sameValue(selector, interpreter.evaluate(label, at))
-                                : Optional.of(text.equals(label.spelling().orElse(""))))
-                            .ifPresent(same -> matches.put(label.site(), same))));
+    selected.ifPresent(text ->
+        choice.cases().stream()
+            .flatMap(each -> each.labels().stream())
+            .forEach(label ->
+                (selector instanceof AbstractValue.Scalar
+                        ? Operators.sameValue(selector, interpreter.evaluate(label, at))
+                        : Optional.of(text.equals(label.spelling().orElse(""))))
+                    .ifPresent(same -> matches.put(label.site(), same))));
     return new CaseLabels(choice.cases(), matches, selecting);
   }
 

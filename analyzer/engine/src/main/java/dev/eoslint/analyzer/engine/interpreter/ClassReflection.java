@@ -37,10 +37,9 @@ record ClassReflection(Interpreter interpreter) {
           interpreter
               .exceptionTypes()
               .classOf(object, call.site(), at.state())
-              .or(
-                  () ->
-                      classOf(object, at)
-                          .map(type -> AbstractValue.known(type.qualifiedName(), call.site())));
+              .or(() ->
+                  classOf(object, at)
+                      .map(type -> AbstractValue.known(type.qualifiedName(), call.site())));
       default -> Optional.empty();
     };
   }
@@ -72,12 +71,11 @@ record ClassReflection(Interpreter interpreter) {
         .symbol()
         .flatMap(type -> TypeTests.isInstance(value, type, at.state()))
         .map(is -> AbstractValue.known(is.toString(), call.site()))
-        .orElseGet(
-            () ->
-                interpreter
-                    .exceptionTypes()
-                    .test(value, tested, call.site(), at)
-                    .withSources(value.sources()));
+        .orElseGet(() ->
+            interpreter
+                .exceptionTypes()
+                .test(value, tested, call.site(), at)
+                .withSources(value.sources()));
   }
 
   private static AbstractValue cast(AbstractValue value, TypeSymbol type, ExecutionContext at) {
@@ -108,9 +106,8 @@ record ClassReflection(Interpreter interpreter) {
       if (parameter.simpleName().equals("Class") && parameter.arguments().size() == 1) {
         Optional<JavaType> type =
             ownClass(arguments.get(index), at)
-                .flatMap(
-                    given ->
-                        bound(method.returnType(), parameter.arguments().get(0).name(), given));
+                .flatMap(given ->
+                    bound(method.returnType(), parameter.arguments().get(0).name(), given));
         if (type.isPresent()) {
           return opaque.as(type).withSources(AbstractValue.union(arguments));
         }

@@ -57,11 +57,10 @@ record CodeSkippedByCatch(Reporting reporting) {
     return at.frame().type().declaration().methods().stream()
         .flatMap(method -> method.body().stream())
         .filter(body -> body.site().contains(site))
-        .flatMap(
-            body ->
-                Stream.concat(
-                    Stream.of(body),
-                    TreeWalk.find(Expression.Lambda.class, body).map(Expression.Lambda::body)))
+        .flatMap(body ->
+            Stream.concat(
+                Stream.of(body),
+                TreeWalk.find(Expression.Lambda.class, body).map(Expression.Lambda::body)))
         .map(Statement::site)
         .filter(body -> body.contains(site))
         .reduce((outer, inner) -> inner);

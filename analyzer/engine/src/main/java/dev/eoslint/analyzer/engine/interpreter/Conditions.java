@@ -65,11 +65,10 @@ final class Conditions {
    */
   static boolean isSetElsewhere(Expression condition, ExecutionContext at) {
     return Syntax.partsOf(condition).stream()
-        .anyMatch(
-            part ->
-                part instanceof Expression.Name name
-                    ? at.state().variable(name.identifier()).isEmpty()
-                    : part instanceof Expression.Select || part instanceof Expression.Call);
+        .anyMatch(part ->
+            part instanceof Expression.Name name
+                ? at.state().variable(name.identifier()).isEmpty()
+                : part instanceof Expression.Select || part instanceof Expression.Call);
   }
 
   /**

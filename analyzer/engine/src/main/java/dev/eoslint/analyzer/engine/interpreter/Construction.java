@@ -115,11 +115,8 @@ record Construction(Interpreter interpreter) {
                           at.with(at.frame().within(type, self))));
       initialise(type, self, at);
     }
-    constructor.ifPresent(
-        each ->
-            interpreter
-                .methodRuns()
-                .invoke(each, self, arguments, each.declaration().nameSite(), at));
+    constructor.ifPresent(each ->
+        interpreter.methodRuns().invoke(each, self, arguments, each.declaration().nameSite(), at));
   }
 
   private static Optional<Statement.ConstructorCall> firstCall(MethodSymbol constructor) {
@@ -249,10 +246,8 @@ record Construction(Interpreter interpreter) {
         && TreeWalk.find(Expression.Assignment.class, method)
             .filter(assignment -> !assignment.value().isNull())
             // A setter gets its client from other code.
-            .filter(
-                assignment ->
-                    method.parameters().stream()
-                        .noneMatch(it -> assignment.value().isName(it.name())))
+            .filter(assignment ->
+                method.parameters().stream().noneMatch(it -> assignment.value().isName(it.name())))
             .anyMatch(assignment -> assignment.target().variableName().equals(Optional.of(field)));
   }
 

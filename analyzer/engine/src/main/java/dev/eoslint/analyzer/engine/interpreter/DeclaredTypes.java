@@ -21,11 +21,10 @@ final class DeclaredTypes {
     if (expression.lastName().isPresent()) {
       return code.variable()
           .filter(variable -> !variable.declaration().type().isInferred())
-          .map(
-              variable ->
-                  variable instanceof FieldSymbol field
-                      ? Fields.typeOf(field, at.frame().self(), at.state())
-                      : variable.type());
+          .map(variable ->
+              variable instanceof FieldSymbol field
+                  ? Fields.typeOf(field, at.frame().self(), at.state())
+                  : variable.type());
     } else if (expression instanceof Expression.Call) {
       return code.callees().only().map(MethodSymbol::returnType);
     } else if (expression instanceof Expression.Unary sign && sign.operator().equals("-")) {

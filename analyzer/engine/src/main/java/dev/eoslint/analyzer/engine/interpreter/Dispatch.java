@@ -65,15 +65,14 @@ record Dispatch(Interpreter interpreter) {
     } else if (object.get() instanceof Closure || ComposedFunctions.isOne(receiver, at.state())) {
       return ComposedFunctions.compose(
               receiver, call.name(), call.arguments(), call.site(), at.state())
-          .orElseGet(
-              () ->
-                  interpreter
-                      .closures()
-                      .run(
-                          receiver,
-                          call.arguments(),
-                          at.with(interpreter.choices().ofFunction(call.site(), at.frame())),
-                          Timing.IN_PLACE));
+          .orElseGet(() ->
+              interpreter
+                  .closures()
+                  .run(
+                      receiver,
+                      call.arguments(),
+                      at.with(interpreter.choices().ofFunction(call.site(), at.frame())),
+                      Timing.IN_PLACE));
     } else if (object.get() instanceof Instance instance) {
       return onInstance(receiver, instance, call, at);
     }
@@ -204,10 +203,9 @@ record Dispatch(Interpreter interpreter) {
       TypeSymbol type, AbstractValue self, EvaluatedCall call, ExecutionContext at) {
     return Optional.of(CallTargets.fitting(type, call, at.state()))
         .filter(fitting -> !fitting.isEmpty())
-        .map(
-            fitting ->
-                onOverloads(
-                    fitting, call.site(), (method, path) -> enter(method, self, call, path), at));
+        .map(fitting ->
+            onOverloads(
+                fitting, call.site(), (method, path) -> enter(method, self, call, path), at));
   }
 
   /**
@@ -235,13 +233,12 @@ record Dispatch(Interpreter interpreter) {
             .runEach(
                 call,
                 others.stream()
-                    .map(
-                        method ->
-                            Target.at(
-                                method.declaration().nameSite(),
-                                "this overload of " + method.displayName(),
-                                Reason.GUESS,
-                                path -> run.apply(method, path)))
+                    .map(method ->
+                        Target.at(
+                            method.declaration().nameSite(),
+                            "this overload of " + method.displayName(),
+                            Reason.GUESS,
+                            path -> run.apply(method, path)))
                     .toList(),
                 at)
         : run.apply((others.isEmpty() ? fitting : others).get(0), at);

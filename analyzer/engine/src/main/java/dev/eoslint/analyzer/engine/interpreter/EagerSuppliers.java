@@ -55,14 +55,13 @@ record EagerSuppliers(Interpreter interpreter) {
   private static boolean isLastUse(Expression.Name name, Expression supplier, TypeSymbol in) {
     return new TypedExpression(name, in)
         .local()
-        .filter(
-            local ->
-                Syntax.declaredAround(name.site(), in).stream()
-                    .flatMap(method -> method.partsOf(Expression.Name.class))
-                    .filter(use -> use.names(local.declaration()))
-                    .map(use -> use.expression().site())
-                    .allMatch(
-                        use -> supplier.site().contains(use) || use.compareTo(supplier.site()) < 0))
+        .filter(local ->
+            Syntax.declaredAround(name.site(), in).stream()
+                .flatMap(method -> method.partsOf(Expression.Name.class))
+                .filter(use -> use.names(local.declaration()))
+                .map(use -> use.expression().site())
+                .allMatch(
+                    use -> supplier.site().contains(use) || use.compareTo(supplier.site()) < 0))
         .isPresent();
   }
 }

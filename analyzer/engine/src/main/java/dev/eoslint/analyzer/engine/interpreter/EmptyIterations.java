@@ -28,12 +28,11 @@ record EmptyIterations(Interpreter interpreter) {
   /** Returns whether a loop runs up to the size of an empty collection, or over its iterator. */
   boolean isBoundedByEmpty(Expression condition, ExecutionContext at) {
     return Syntax.partsOf(condition).stream()
-        .anyMatch(
-            part ->
-                part.simpleName()
-                    .flatMap(at.state()::variable)
-                    .filter(value -> isEmpty(part, value, at))
-                    .isPresent());
+        .anyMatch(part ->
+            part.simpleName()
+                .flatMap(at.state()::variable)
+                .filter(value -> isEmpty(part, value, at))
+                .isPresent());
   }
 
   /** Returns the result of a call on an empty collection, whose functions do not run. */
@@ -52,16 +51,12 @@ record EmptyIterations(Interpreter interpreter) {
     }
     CallResults.forget(at.state());
     return answer
-        .map(
-            text ->
-                Scalars.ofType(
-                    AbstractValue.known(text, call.site()),
-                    method.equals("size") ? "int" : "boolean"))
-        .or(
-            () ->
-                Optional.of(
-                    at.state()
-                        .reference(new HeapObject.Sequence(List.of(), true, Optional.empty()))));
+        .map(text ->
+            Scalars.ofType(
+                AbstractValue.known(text, call.site()), method.equals("size") ? "int" : "boolean"))
+        .or(() ->
+            Optional.of(
+                at.state().reference(new HeapObject.Sequence(List.of(), true, Optional.empty()))));
   }
 
   private static boolean seemsEmpty(HeapObject object) {

@@ -73,11 +73,10 @@ record EnclosingInstances(Interpreter interpreter) {
         .flatMap(Optional::stream)
         .filter(value -> isInstanceOf(value, outer, at))
         .findFirst()
-        .or(
-            () ->
-                at.state()
-                    .variable(CREATOR)
-                    .filter(it -> it instanceof AbstractValue.Null || isInstanceOf(it, outer, at)))
+        .or(() ->
+            at.state()
+                .variable(CREATOR)
+                .filter(it -> it instanceof AbstractValue.Null || isInstanceOf(it, outer, at)))
         .orElseGet(() -> interpreter.symbolicInputs().singleton(outer, at.state()));
   }
 

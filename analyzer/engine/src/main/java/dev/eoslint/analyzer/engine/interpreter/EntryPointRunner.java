@@ -58,9 +58,8 @@ final class EntryPointRunner {
     Worklist worklist =
         new Worklist(
             methods.stream()
-                .filter(
-                    method ->
-                        !entered.contains(method) || interpreter.framework().runsPerHeir(method))
+                .filter(method ->
+                    !entered.contains(method) || interpreter.framework().runsPerHeir(method))
                 .toList());
     for (Optional<MethodSymbol> next = worklist.next(); next.isPresent(); next = worklist.next()) {
       MethodSymbol method = next.get();

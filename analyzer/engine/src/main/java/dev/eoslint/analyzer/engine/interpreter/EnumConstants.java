@@ -85,10 +85,9 @@ record EnumConstants(Interpreter interpreter) {
   static List<String> withCode(TypeSymbol type) {
     List<TypeDeclaration.EnumConstant> all = type.declaration().enumConstants();
     return all.stream()
-            .anyMatch(
-                constant ->
-                    bodyOf(type, constant.name()).isPresent()
-                        || constant.arguments().stream().anyMatch(each -> each.isFunction()))
+            .anyMatch(constant ->
+                bodyOf(type, constant.name()).isPresent()
+                    || constant.arguments().stream().anyMatch(each -> each.isFunction()))
         ? all.stream().map(TypeDeclaration.EnumConstant::name).toList()
         : List.of();
   }

@@ -47,25 +47,21 @@ record ExactLoop(
             loop.site(),
             round.state(),
             () -> listing.isPresent() ? overAll(listing.get(), watched, own) : whileKnown(own))
-        .map(
-            ends -> {
-              own.exits().passTo(at.exits());
-              return at.goOn(ends);
-            });
+        .map(ends -> {
+          own.exits().passTo(at.exits());
+          return at.goOn(ends);
+        });
   }
 
   private boolean isBounded() {
     return loop.kind() != Statement.LoopKind.DO
         && loop.condition().stream()
-            .flatMap(
-                test ->
-                    TreeWalk.find(
-                        Expression.class, new Statement.ExpressionStatement(test.site(), test)))
-            .anyMatch(
-                part ->
-                    (part instanceof Expression.Call call && BOUNDS.contains(call.name()))
-                        || (part instanceof Expression.Select field
-                            && BOUNDS.contains(field.name())));
+            .flatMap(test ->
+                TreeWalk.find(
+                    Expression.class, new Statement.ExpressionStatement(test.site(), test)))
+            .anyMatch(part ->
+                (part instanceof Expression.Call call && BOUNDS.contains(call.name()))
+                    || (part instanceof Expression.Select field && BOUNDS.contains(field.name())));
   }
 
   /** Where the order of a set can make a difference, the result of one order is not kept. */

@@ -151,12 +151,11 @@ record ExceptionTypes(Interpreter interpreter) {
     Optional<LibraryObject> caught = state.object(exception, LibraryObject.class);
     return caught
         .flatMap(object -> object.attribute(CAUSE))
-        .or(
-            () ->
-                caught
-                    .flatMap(object -> object.attribute(CAUSE_TYPE))
-                    .flatMap(AbstractValue::text)
-                    .map(type -> remember(exception, caught.orElseThrow(), type, state)));
+        .or(() ->
+            caught
+                .flatMap(object -> object.attribute(CAUSE_TYPE))
+                .flatMap(AbstractValue::text)
+                .map(type -> remember(exception, caught.orElseThrow(), type, state)));
   }
 
   private static AbstractValue remember(

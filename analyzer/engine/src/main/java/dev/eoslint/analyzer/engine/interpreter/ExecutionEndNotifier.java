@@ -31,9 +31,8 @@ record ExecutionEndNotifier(Interpreter interpreter) {
       }
       exits
           .thrown()
-          .forEach(
-              (thrown, state) ->
-                  each.executionEnds(view.apply(state), Optional.of(thrown.type()), frame));
+          .forEach((thrown, state) ->
+              each.executionEnds(view.apply(state), Optional.of(thrown.type()), frame));
     }
   }
 

@@ -251,17 +251,16 @@ record Expressions(Interpreter interpreter) {
   private AbstractValue instanceOf(Expression.InstanceOf test, ExecutionContext at) {
     AbstractValue operand = interpreter.evaluate(test.operand(), at);
     test.binding()
-        .ifPresent(
-            binding ->
-                at.state()
-                    .assign(
-                        binding.name(),
-                        narrowed(
-                            operand instanceof AbstractValue.Opaque
-                                ? AbstractValue.derivedFrom(operand.sources())
-                                : operand,
-                            binding.type(),
-                            at)));
+        .ifPresent(binding ->
+            at.state()
+                .assign(
+                    binding.name(),
+                    narrowed(
+                        operand instanceof AbstractValue.Opaque
+                            ? AbstractValue.derivedFrom(operand.sources())
+                            : operand,
+                        binding.type(),
+                        at)));
     JavaType tested = at.frame().type().resolve(test.type());
     return tested
         .symbol()

@@ -85,18 +85,14 @@ record Fields(
   private Optional<AbstractValue> supplierIn(FieldSymbol field, AbstractValue value, State state) {
     return Optional.of(field)
         .filter(it -> !FixedSuppliers.valuesOf(it).isEmpty())
-        .map(
-            it ->
-                symbolicInputs.materialise(
-                    AbstractValue.derivedFrom(value.sources()),
-                    FixedSuppliers.typeBehind(it),
-                    state))
+        .map(it ->
+            symbolicInputs.materialise(
+                AbstractValue.derivedFrom(value.sources()), FixedSuppliers.typeBehind(it), state))
         .filter(AbstractValue.Reference.class::isInstance)
-        .map(
-            client ->
-                state.reference(
-                    new LibraryObject(
-                        field.type(), Optional.empty(), Map.of(FixedSuppliers.VALUE, client))));
+        .map(client ->
+            state.reference(
+                new LibraryObject(
+                    field.type(), Optional.empty(), Map.of(FixedSuppliers.VALUE, client))));
   }
 
   /** Returns the declared type of {@code field}, with the type arguments of its object's class. */
@@ -160,9 +156,8 @@ record Fields(
     return object
             .type()
             .field(name)
-            .filter(
-                nearest ->
-                    !nearest.equals(field) && object.type().lineage().contains(field.owner()))
+            .filter(nearest ->
+                !nearest.equals(field) && object.type().lineage().contains(field.owner()))
             .isPresent()
         ? field.owner().qualifiedName() + " " + name
         : name;
@@ -179,15 +174,14 @@ record Fields(
     for (int id : ids) {
       state
           .object(id, Instance.class)
-          .ifPresent(
-              instance -> {
-                Instance written = instance.with(key.apply(instance), value);
-                state.update(
-                    id,
-                    ids.size() == 1 && !isPartlyUnknown(owner)
-                        ? written
-                        : HeapObject.join(instance, written));
-              });
+          .ifPresent(instance -> {
+            Instance written = instance.with(key.apply(instance), value);
+            state.update(
+                id,
+                ids.size() == 1 && !isPartlyUnknown(owner)
+                    ? written
+                    : HeapObject.join(instance, written));
+          });
     }
   }
 }

@@ -29,9 +29,8 @@ final class GetterInvalidation {
   static void forget(FieldSymbol assigned, ExecutionContext at) {
     if (at.frame()
         .method()
-        .filter(
-            method ->
-                method.declaration().isConstructor() && method.owner().equals(assigned.owner()))
+        .filter(method ->
+            method.declaration().isConstructor() && method.owner().equals(assigned.owner()))
         .isEmpty()) {
       forgetIf(
           flag -> reads(assigned.owner(), getterOf(flag), assigned.declaration().name()),
@@ -57,10 +56,9 @@ final class GetterInvalidation {
     String name =
         scope
             .lastName()
-            .or(
-                () ->
-                    Indirections.variableOf(scope, at.frame())
-                        .flatMap(it -> it.expression().variableName()))
+            .or(() ->
+                Indirections.variableOf(scope, at.frame())
+                    .flatMap(it -> it.expression().variableName()))
             .orElse("");
     String asked = LibraryMethod.SETS.has(call.name()) ? "get" : "isEmpty";
     forgetIf(
@@ -78,13 +76,10 @@ final class GetterInvalidation {
    */
   private static boolean isAlias(TypedExpression name) {
     return name.local()
-        .filter(
-            local ->
-                local.declaration().initialiser().stream()
-                    .noneMatch(
-                        value ->
-                            value instanceof Expression.Creation
-                                || value instanceof Expression.Call))
+        .filter(local ->
+            local.declaration().initialiser().stream()
+                .noneMatch(value ->
+                    value instanceof Expression.Creation || value instanceof Expression.Call))
         .isPresent();
   }
 

@@ -70,20 +70,18 @@ final class JoinedTasks {
         .filter(attempt -> attempt.body().site().contains(start))
         .flatMap(attempt -> attempt.resources().stream())
         .flatMap(resource -> TreeWalk.find(Variable.class, resource))
-        .anyMatch(
-            variable ->
-                variable.type().simpleName().endsWith("ExecutorService")
-                    || (variable.initialiser().orElse(null) instanceof Expression.Call call
-                        && call.name().matches("new\\w+(Executor|Pool)")));
+        .anyMatch(variable ->
+            variable.type().simpleName().endsWith("ExecutorService")
+                || (variable.initialiser().orElse(null) instanceof Expression.Call call
+                    && call.name().matches("new\\w+(Executor|Pool)")));
   }
 
   private static boolean waitsAfter(Site start, Method method, TypeSymbol in) {
     return TreeWalk.find(Expression.class, method)
-        .filter(
-            code ->
-                code.site().contains(start)
-                    || code.site().startLine() > start.endLine()
-                    || isReference(code, start))
+        .filter(code ->
+            code.site().contains(start)
+                || code.site().startLine() > start.endLine()
+                || isReference(code, start))
         .anyMatch(code -> isWait(code, start, method, in));
   }
 
@@ -100,10 +98,8 @@ final class JoinedTasks {
       return false;
     } else if (call.scope().isEmpty()) {
       return call.arguments().stream()
-          .anyMatch(
-              argument ->
-                  isFuture(argument, start, method)
-                      && isAwaitedBy(call, argument, in, MOST_HELPERS));
+          .anyMatch(argument ->
+              isFuture(argument, start, method) && isAwaitedBy(call, argument, in, MOST_HELPERS));
     }
     Expression receiver = call.scope().get();
     return switch (call.name()) {
@@ -129,12 +125,11 @@ final class JoinedTasks {
     Method helper = OwnHelpers.targetOf(call, in).orElseThrow().declaration();
     return TreeWalk.find(Expression.class, helper)
         .filter(code -> Syntax.partsOf(code).stream().anyMatch(it -> it.isName(name)))
-        .anyMatch(
-            code ->
-                (code instanceof Expression.Call inner && inner.scope().isEmpty())
-                    ? inner.arguments().stream()
-                        .anyMatch(it -> it.isName(name) && isAwaitedBy(inner, it, in, depth - 1))
-                    : isWait(code, parameter.get().site(), helper, in));
+        .anyMatch(code ->
+            (code instanceof Expression.Call inner && inner.scope().isEmpty())
+                ? inner.arguments().stream()
+                    .anyMatch(it -> it.isName(name) && isAwaitedBy(inner, it, in, depth - 1))
+                : isWait(code, parameter.get().site(), helper, in));
   }
 
   private static boolean isFuture(Expression receiver, Site start, Method method) {
@@ -151,12 +146,11 @@ final class JoinedTasks {
     // The variable of a loop or lambda over futures is declared nowhere else.
     return receiver
         .simpleName()
-        .filter(
-            name ->
-                variables.stream().anyMatch(variable -> holdsFutures(variable, start))
-                    && variables.stream()
-                        .filter(variable -> variable.name().equals(name))
-                        .allMatch(variable -> holdsFutures(variable, start)))
+        .filter(name ->
+            variables.stream().anyMatch(variable -> holdsFutures(variable, start))
+                && variables.stream()
+                    .filter(variable -> variable.name().equals(name))
+                    .allMatch(variable -> holdsFutures(variable, start)))
         .isPresent();
   }
 

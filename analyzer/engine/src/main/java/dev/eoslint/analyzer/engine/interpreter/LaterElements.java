@@ -60,11 +60,10 @@ final class LaterElements {
     return state
         .object(id, Closure.class)
         .<Object>map(function -> function.code().site())
-        .or(
-            () ->
-                state
-                    .object(id, Instance.class)
-                    .filter(any -> Sources.of(value, state).isEmpty())
-                    .map(object -> List.of(object.type(), object.creation())));
+        .or(() ->
+            state
+                .object(id, Instance.class)
+                .filter(any -> Sources.of(value, state).isEmpty())
+                .map(object -> List.of(object.type(), object.creation())));
   }
 }

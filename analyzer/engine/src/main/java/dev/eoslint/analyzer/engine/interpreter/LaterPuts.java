@@ -47,11 +47,10 @@ record LaterPuts(FieldChanges changes, List<LibrarySemantics> semantics) {
     }
     Optional<JavaType> owner = select.scope().dottedName().flatMap(scope::resolveName);
     return semantics.stream()
-        .flatMap(
-            library ->
-                owner
-                    .flatMap(type -> library.constant(type.name(), select.name(), key.site()))
-                    .stream())
+        .flatMap(library ->
+            owner
+                .flatMap(type -> library.constant(type.name(), select.name(), key.site()))
+                .stream())
         .findFirst()
         .flatMap(AbstractValue::text);
   }

@@ -111,9 +111,8 @@ record LibraryCalls(Interpreter interpreter) {
     boolean injected =
         receiver instanceof AbstractValue.Opaque
             && interpreter.semantics().parts().stream()
-                .anyMatch(
-                    each ->
-                        each.followsSubclassesOf(parent.name()) && each.symbolic(parent).isEmpty());
+                .anyMatch(each ->
+                    each.followsSubclassesOf(parent.name()) && each.symbolic(parent).isEmpty());
     return LibraryParts.orWhole(
         injected ? interpreter.symbolicInputs().singleton(type, at.state()) : receiver, at.state());
   }
@@ -215,10 +214,9 @@ record LibraryCalls(Interpreter interpreter) {
         .typeIfOpaque()
         .filter(any -> at.frame().isWatched())
         .flatMap(JavaType::symbol)
-        .filter(
-            type ->
-                !Collections.disjoint(type.superTypeNames(), TASKS)
-                    && interpreter.framework().manages(type))
+        .filter(type ->
+            !Collections.disjoint(type.superTypeNames(), TASKS)
+                && interpreter.framework().manages(type))
         .map(type -> interpreter.symbolicInputs().singleton(type, at.state()))
         .orElse(argument);
   }
@@ -234,9 +232,8 @@ record LibraryCalls(Interpreter interpreter) {
             written.name(),
             written.arguments().stream()
                 .map(each -> beanIfTask(each, at))
-                .map(
-                    each ->
-                        isTask(each, at.state()) ? each : LibraryParts.orWhole(each, at.state()))
+                .map(each ->
+                    isTask(each, at.state()) ? each : LibraryParts.orWhole(each, at.state()))
                 .toList(),
             written.site());
     interpreter.notFollowed(UnfollowedCall.Reason.NOT_IN_VIEW, type, receiver, call, at);
@@ -270,22 +267,19 @@ record LibraryCalls(Interpreter interpreter) {
           at.state()
               .object(id, ConfigMap.class)
               .filter(any -> !onlyReadsMaps(type, call))
-              .ifPresent(
-                  map ->
-                      at.state()
-                          .update(id, map.incomplete().lostAt(UnseenInput.at(call.site()), map)));
+              .ifPresent(map ->
+                  at.state().update(id, map.incomplete().lostAt(UnseenInput.at(call.site()), map)));
         }
       }
     }
     // Only an annotation processor gives a class without a library parent a setter that is not in
     // view.
     receiver
-        .filter(
-            any ->
-                call.name().startsWith("set")
-                    && type.flatMap(JavaType::symbol)
-                        .filter(own -> own.declaration().extended().isEmpty())
-                        .isPresent())
+        .filter(any ->
+            call.name().startsWith("set")
+                && type.flatMap(JavaType::symbol)
+                    .filter(own -> own.declaration().extended().isEmpty())
+                    .isPresent())
         .ifPresent(object -> Escapes.expose(object, at.state()));
     if (answer.isPresent()) {
       // A wrapper for retries, metrics or exceptions returns what its query does.
@@ -342,9 +336,8 @@ record LibraryCalls(Interpreter interpreter) {
       EvaluatedCall call, AbstractValue argument, ExecutionContext at) {
     return at.state()
             .object(argument, Closure.class)
-            .filter(
-                it ->
-                    VariableUses.listensApart(call.name(), new TypedExpression(it.code(), it.in())))
+            .filter(it ->
+                VariableUses.listensApart(call.name(), new TypedExpression(it.code(), it.in())))
             .isPresent()
         && at.frame().scopes().stream().anyMatch(Frame.Processing.class::isInstance);
   }
@@ -382,10 +375,9 @@ record LibraryCalls(Interpreter interpreter) {
         || state
             .object(argument, Instance.class)
             .map(Instance::type)
-            .filter(
-                type ->
-                    type.superTypeNames().stream().anyMatch(TASKS::contains)
-                        || TaskHooks.of(type).isPresent())
+            .filter(type ->
+                type.superTypeNames().stream().anyMatch(TASKS::contains)
+                    || TaskHooks.of(type).isPresent())
             .isPresent();
   }
 }

@@ -121,11 +121,10 @@ final class LoopRun {
       ExecutionContext at) {
     return at.state()
         .object(object, Instance.class)
-        .flatMap(
-            own ->
-                interpreter
-                    .dispatch()
-                    .enter(own.type(), object, new EvaluatedCall(method, List.of(), site), at));
+        .flatMap(own ->
+            interpreter
+                .dispatch()
+                .enter(own.type(), object, new EvaluatedCall(method, List.of(), site), at));
   }
 
   /** {@code for (Class<?> fatal : FATAL)}: code compares exceptions with each of them. */
@@ -202,11 +201,10 @@ final class LoopRun {
   /** Executes the body and the updates; returns whether another round can follow. */
   boolean executeBody(Supplier<AbstractValue> next, String label) {
     loop.element()
-        .ifPresent(
-            element ->
-                round
-                    .state()
-                    .assign(element.name(), interpreter.typed(next.get(), element.type(), round)));
+        .ifPresent(element ->
+            round
+                .state()
+                .assign(element.name(), interpreter.typed(next.get(), element.type(), round)));
     boolean ended = interpreter.statements().execute(loop.body(), iterating());
     boolean again = resume(label, ended);
     leaving.addAll(round.exits().takeBreaks(Exits.NEAREST));
@@ -329,18 +327,16 @@ final class LoopRun {
     }
     return loop.condition().stream()
         .flatMap(test -> Syntax.partsOf(test).stream())
-        .flatMap(
-            part ->
-                part instanceof Expression.Call call
-                    ? call.scope().stream()
-                    : Stream.ofNullable(
-                        part instanceof Expression.Select field && field.name().equals("length")
-                            ? field.scope()
-                            : null))
+        .flatMap(part ->
+            part instanceof Expression.Call call
+                ? call.scope().stream()
+                : Stream.ofNullable(
+                    part instanceof Expression.Select field && field.name().equals("length")
+                        ? field.scope()
+                        : null))
         .filter(scope -> scope.variableName().isPresent())
-        .map(
-            scope ->
-                interpreter.evaluate(scope, round.with(state.fork()).with(round.exits().nested())))
+        .map(scope ->
+            interpreter.evaluate(scope, round.with(state.fork()).with(round.exits().nested())))
         .toList();
   }
 

@@ -344,10 +344,9 @@ final class MethodRuns {
     if (declared.simpleName().equals("Consumer") || declared.simpleName().equals("BiConsumer")) {
       at.state()
           .object(function, Closure.class)
-          .ifPresent(
-              closure ->
-                  parameterTypes.put(
-                      closure.code().site(), at.frame().type().resolve(declared).arguments()));
+          .ifPresent(closure ->
+              parameterTypes.put(
+                  closure.code().site(), at.frame().type().resolve(declared).arguments()));
     }
   }
 

@@ -120,25 +120,21 @@ final class MutableFields {
       state
           .object(id, Instance.class)
           .filter(held -> held.isCreated() && held.sharing() == Sharing.NONE)
-          .ifPresent(
-              held ->
-                  fields(held.type())
-                      .forEach(
-                          field -> {
-                            AbstractValue own =
-                                held.fields()
-                                    .getOrDefault(
-                                        field.declaration().name(), AbstractValue.opaque());
-                            forgetContent(field, own, state);
-                            addLaterFunctions(field, own, object, state);
-                            if (keepsProtocolFlags(held.type())
-                                && isReplaceable(field, own, state)
-                                && !writes.isLazy(field)
-                                && writes.isAssignedInUse(field)) {
-                              Fields.write(
-                                  object, field, AbstractValue.derivedFrom(own.sources()), state);
-                            }
-                          }));
+          .ifPresent(held ->
+              fields(held.type())
+                  .forEach(field -> {
+                    AbstractValue own =
+                        held.fields()
+                            .getOrDefault(field.declaration().name(), AbstractValue.opaque());
+                    forgetContent(field, own, state);
+                    addLaterFunctions(field, own, object, state);
+                    if (keepsProtocolFlags(held.type())
+                        && isReplaceable(field, own, state)
+                        && !writes.isLazy(field)
+                        && writes.isAssignedInUse(field)) {
+                      Fields.write(object, field, AbstractValue.derivedFrom(own.sources()), state);
+                    }
+                  }));
     }
     Escapes.share(value, state);
   }
@@ -150,11 +146,10 @@ final class MutableFields {
   <T> T runLazyGetter(MethodSymbol getter, AbstractValue self, State state, Supplier<T> body) {
     List<FieldSymbol> unset =
         LazyGetters.fieldsSetBy(getter).stream()
-            .filter(
-                field ->
-                    sharedValue(self, field, state)
-                        .filter(AbstractValue.Null.class::isInstance)
-                        .isPresent())
+            .filter(field ->
+                sharedValue(self, field, state)
+                    .filter(AbstractValue.Null.class::isInstance)
+                    .isPresent())
             .toList();
     T result = body.get();
     for (FieldSymbol field : unset) {
@@ -202,19 +197,15 @@ final class MutableFields {
         && !writes.isLazy(field)) {
       Stream<AbstractValue> later =
           writes.laterValues(field).stream()
-              .map(
-                  written ->
-                      written
-                          .filter(code -> code.isFunction())
-                          .<AbstractValue>map(
-                              code ->
-                                  state.reference(
-                                      new Closure(code, Map.of(), owner, field.owner())))
-                          .orElseGet(
-                              () ->
-                                  written.orElse(null) instanceof Expression.Literal
-                                      ? new AbstractValue.Null()
-                                      : AbstractValue.ofType(field.type())));
+              .map(written ->
+                  written
+                      .filter(code -> code.isFunction())
+                      .<AbstractValue>map(code ->
+                          state.reference(new Closure(code, Map.of(), owner, field.owner())))
+                      .orElseGet(() ->
+                          written.orElse(null) instanceof Expression.Literal
+                              ? new AbstractValue.Null()
+                              : AbstractValue.ofType(field.type())));
       Fields.write(
           owner,
           field,
@@ -226,12 +217,11 @@ final class MutableFields {
   /** {@code Properties} are filled at start-up, wherever the code for that stands. */
   void forgetContent(FieldSymbol field, AbstractValue value, State state) {
     if (state.objects(value, HeapObject.class).stream()
-            .anyMatch(
-                each ->
-                    each instanceof Sequence
-                        || each instanceof ConfigMap
-                        || (each instanceof LibraryObject library
-                            && library.type().name().startsWith("java.lang.")))
+            .anyMatch(each ->
+                each instanceof Sequence
+                    || each instanceof ConfigMap
+                    || (each instanceof LibraryObject library
+                        && library.type().name().startsWith("java.lang.")))
         && !field.declaration().type().simpleName().equals("Properties")
         && (state.objects(value, HeapObject.class).stream()
                 .allMatch(each -> Sources.parts(each).isEmpty() && each instanceof ConfigMap)
@@ -276,10 +266,8 @@ final class MutableFields {
   private boolean isForClient(FieldSymbol field) {
     JavaType type = field.type();
     return Stream.concat(Stream.of(type), type.arguments().stream())
-        .anyMatch(
-            each ->
-                semantics.stream()
-                    .anyMatch(library -> library.statusFromOutside(each).isPresent()));
+        .anyMatch(each ->
+            semantics.stream().anyMatch(library -> library.statusFromOutside(each).isPresent()));
   }
 
   /**
@@ -289,17 +277,15 @@ final class MutableFields {
   boolean isReplaceable(FieldSymbol field, AbstractValue value, State state) {
     if (value instanceof AbstractValue.Opaque
         || !value.alternatives().stream()
-            .allMatch(
-                each ->
-                    Constants.are(each, state)
-                        || state
-                            .object(each, Instance.class)
-                            .filter(
-                                object ->
-                                    object.isCreated()
-                                        && !object.type().isLocal()
-                                        && !leadsToClient(object.type()))
-                            .isPresent())) {
+            .allMatch(each ->
+                Constants.are(each, state)
+                    || state
+                        .object(each, Instance.class)
+                        .filter(object ->
+                            object.isCreated()
+                                && !object.type().isLocal()
+                                && !leadsToClient(object.type()))
+                        .isPresent())) {
       return false;
     }
     JavaType type = field.type();
@@ -381,9 +367,8 @@ final class MutableFields {
   private boolean isPlainLibraryObject(AbstractValue value, State state) {
     return state
         .object(value, LibraryObject.class)
-        .filter(
-            object ->
-                semantics.stream().noneMatch(each -> each.symbolic(object.type()).isPresent()))
+        .filter(object ->
+            semantics.stream().noneMatch(each -> each.symbolic(object.type()).isPresent()))
         .isPresent();
   }
 
@@ -407,16 +392,12 @@ final class MutableFields {
     return !fields(type).isEmpty()
         && fields(type).stream()
             .map(field -> field.type())
-            .allMatch(
-                held ->
-                    held.symbol()
-                        .map(
-                            own ->
-                                own.equals(type)
-                                    || own.declaration().kind() == TypeDeclaration.Kind.ENUM)
-                        .orElseGet(
-                            () ->
-                                held.is("boolean")
-                                    || ScalarType.of(held.simpleName()) != ScalarType.UNSTATED));
+            .allMatch(held ->
+                held.symbol()
+                    .map(own ->
+                        own.equals(type) || own.declaration().kind() == TypeDeclaration.Kind.ENUM)
+                    .orElseGet(() ->
+                        held.is("boolean")
+                            || ScalarType.of(held.simpleName()) != ScalarType.UNSTATED));
   }
 }

@@ -30,13 +30,12 @@ record Names(Interpreter interpreter) {
         fieldAround(name.identifier(), at)
             .or(() -> staticallyImported(name, at))
             .or(() -> inheritedConstant(name, at))
-            .orElseGet(
-                () ->
-                    new OutlinedValues(interpreter, at)
-                        .field(
-                            Optional.of(JavaType.of(at.frame().type())),
-                            name.identifier(),
-                            AbstractValue.opaque()));
+            .orElseGet(() ->
+                new OutlinedValues(interpreter, at)
+                    .field(
+                        Optional.of(JavaType.of(at.frame().type())),
+                        name.identifier(),
+                        AbstractValue.opaque()));
     interpreter
         .recorder()
         .read(name.site(), name.identifier(), null, value, at.state(), at.frame());
@@ -46,12 +45,11 @@ record Names(Interpreter interpreter) {
   /** A callback often names a constant of the library's interface that it implements. */
   private Optional<AbstractValue> inheritedConstant(Expression.Name name, ExecutionContext at) {
     return at.frame().type().superTypes().stream()
-        .flatMap(
-            parent ->
-                interpreter
-                    .semantics()
-                    .constant(parent.name(), name.identifier(), name.site())
-                    .stream())
+        .flatMap(parent ->
+            interpreter
+                .semantics()
+                .constant(parent.name(), name.identifier(), name.site())
+                .stream())
         .findFirst();
   }
 
@@ -101,25 +99,22 @@ record Names(Interpreter interpreter) {
     }
     AbstractValue value =
         fieldMeant(scope, select, at)
-            .map(
-                field ->
-                    StaticFields.isStatic(field)
-                        ? interpreter.staticFields().read(field, at)
-                        : interpreter.fields().read(holderOf(field, scope, at), field, at))
-            .or(
-                () ->
-                    select.name().equals("length")
-                        ? Sequences.size(scope, select.site(), at.state())
-                        : Optional.empty())
-            .orElseGet(
-                () ->
-                    new OutlinedValues(interpreter, at)
-                        .field(
-                            scope
-                                .typeIfOpaque()
-                                .or(() -> at.state().projectTypeOf(scope).map(JavaType::of)),
-                            select.name(),
-                            interpreter.fields().readOpaque(scope, select.name(), at.state())));
+            .map(field ->
+                StaticFields.isStatic(field)
+                    ? interpreter.staticFields().read(field, at)
+                    : interpreter.fields().read(holderOf(field, scope, at), field, at))
+            .or(() ->
+                select.name().equals("length")
+                    ? Sequences.size(scope, select.site(), at.state())
+                    : Optional.empty())
+            .orElseGet(() ->
+                new OutlinedValues(interpreter, at)
+                    .field(
+                        scope
+                            .typeIfOpaque()
+                            .or(() -> at.state().projectTypeOf(scope).map(JavaType::of)),
+                        select.name(),
+                        interpreter.fields().readOpaque(scope, select.name(), at.state())));
     interpreter.recorder().read(select.site(), select.name(), scope, value, at.state(), at.frame());
     return value;
   }
@@ -150,13 +145,11 @@ record Names(Interpreter interpreter) {
         .type()
         .resolveName(qualifier)
         .flatMap(JavaType::symbol)
-        .flatMap(
-            type ->
-                interpreter
-                    .enclosingInstances()
-                    .first(
-                        at,
-                        each -> Optional.of(each.self()).filter(self -> each.type().equals(type))))
+        .flatMap(type ->
+            interpreter
+                .enclosingInstances()
+                .first(
+                    at, each -> Optional.of(each.self()).filter(self -> each.type().equals(type))))
         .orElseGet(AbstractValue::opaque);
   }
 
@@ -212,11 +205,10 @@ record Names(Interpreter interpreter) {
     return scope
         .type()
         .field(name)
-        .map(
-            field ->
-                StaticFields.isStatic(field)
-                    ? interpreter.staticFields().read(field, at)
-                    : interpreter.fields().read(scope.self(), field, at))
+        .map(field ->
+            StaticFields.isStatic(field)
+                ? interpreter.staticFields().read(field, at)
+                : interpreter.fields().read(scope.self(), field, at))
         .or(() -> scope.captured(name, at.state()));
   }
 

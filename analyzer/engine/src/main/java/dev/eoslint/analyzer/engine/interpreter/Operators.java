@@ -112,11 +112,8 @@ final class Operators {
     }
     List<Value> parts =
         Stream.of(left, right)
-            .map(
-                each ->
-                    Scalars.constants(each).isEmpty()
-                        ? each.asValue()
-                        : CommonPart.COMPUTED.value())
+            .map(each ->
+                Scalars.constants(each).isEmpty() ? each.asValue() : CommonPart.COMPUTED.value())
             .toList();
     return new Scalar(Value.concatenation(parts), AbstractValue.union(List.of(left, right)));
   }

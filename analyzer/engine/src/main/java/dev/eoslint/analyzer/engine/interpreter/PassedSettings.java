@@ -97,14 +97,13 @@ final class PassedSettings {
       List<ConfigMap> maps =
           interpreter
               .budget()
-              .outsideOfCall(
-                  () ->
-                      slices.stream()
-                          .limit(MOST_CALLERS)
-                          .map(slice -> run(slice, state.fork()))
-                          .takeWhile(Optional::isPresent)
-                          .flatMap(Optional::stream)
-                          .toList());
+              .outsideOfCall(() ->
+                  slices.stream()
+                      .limit(MOST_CALLERS)
+                      .map(slice -> run(slice, state.fork()))
+                      .takeWhile(Optional::isPresent)
+                      .flatMap(Optional::stream)
+                      .toList());
       return maps.size() == slices.size()
           ? maps.stream().reduce(ConfigMap::joinedWith)
           : Optional.empty();
@@ -121,14 +120,12 @@ final class PassedSettings {
         .exactRuns()
         .attempt(slice.argument().site(), state, () -> ConfigMap.of(evaluate(slice, state), state))
         .filter(map -> state.isReachable() && isOfClient(map))
-        .map(
-            map ->
-                (ConfigMap)
-                    map.mapValues(
-                        value ->
-                            value.references().isEmpty() && value.sources().isEmpty()
-                                ? value
-                                : AbstractValue.opaque()));
+        .map(map ->
+            (ConfigMap)
+                map.mapValues(value ->
+                    value.references().isEmpty() && value.sources().isEmpty()
+                        ? value
+                        : AbstractValue.opaque()));
   }
 
   private AbstractValue evaluate(ArgumentSlice slice, State state) {

@@ -35,10 +35,9 @@ final class Recursion {
     boolean covers(Call other) {
       return operands.size() == other.operands.size()
           && IntStream.range(0, operands.size())
-              .allMatch(
-                  index ->
-                      Widening.covers(
-                          operands.get(index), state, other.operands.get(index), other.state))
+              .allMatch(index ->
+                  Widening.covers(
+                      operands.get(index), state, other.operands.get(index), other.state))
           && operands.stream()
               .map(each -> sharingOf(each, state))
               .toList()
@@ -52,13 +51,12 @@ final class Recursion {
     Call widenedFrom(Call first) {
       return new Call(
           IntStream.range(0, operands.size())
-              .mapToObj(
-                  index ->
-                      index > 0
-                              && !(index < first.operands.size()
-                                  && first.operands.get(index).equals(operands.get(index)))
-                          ? Constants.forgotten(operands.get(index), state)
-                          : operands.get(index))
+              .mapToObj(index ->
+                  index > 0
+                          && !(index < first.operands.size()
+                              && first.operands.get(index).equals(operands.get(index)))
+                      ? Constants.forgotten(operands.get(index), state)
+                      : operands.get(index))
               .toList(),
           state);
     }

@@ -138,11 +138,10 @@ final class ResultUses {
   private Optional<String> variableIn(Expression value) {
     return value
         .simpleName()
-        .or(
-            () ->
-                FixedSuppliers.askedBy(value)
-                    .flatMap(Expression::simpleName)
-                    .filter(suppliers::contains));
+        .or(() ->
+            FixedSuppliers.askedBy(value)
+                .flatMap(Expression::simpleName)
+                .filter(suppliers::contains));
   }
 
   /** An expression whose value nothing takes. */

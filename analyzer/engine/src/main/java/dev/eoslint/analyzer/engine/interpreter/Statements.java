@@ -121,15 +121,11 @@ record Statements(Interpreter interpreter) {
   private static void uncoverFields(Set<String> before, Statement ended, ExecutionContext at) {
     at.state().variableNames().stream()
         .filter(name -> !before.contains(name) && at.frame().type().fieldInScope(name).isPresent())
-        .filter(
-            name ->
-                TreeWalk.find(Expression.Unary.class, ended)
-                    .noneMatch(
-                        not ->
-                            not.operand() instanceof Expression.InstanceOf test
-                                && test.binding()
-                                    .filter(bound -> bound.name().equals(name))
-                                    .isPresent()))
+        .filter(name ->
+            TreeWalk.find(Expression.Unary.class, ended)
+                .noneMatch(not ->
+                    not.operand() instanceof Expression.InstanceOf test
+                        && test.binding().filter(bound -> bound.name().equals(name)).isPresent()))
         .forEach(at.state()::remove);
   }
 
@@ -199,12 +195,8 @@ record Statements(Interpreter interpreter) {
     }
     holds.filter(state -> execute(decision.whenTrue(), branches.with(state))).ifPresent(ends::add);
     fails
-        .filter(
-            state ->
-                decision
-                    .whenFalse()
-                    .map(branch -> execute(branch, branches.with(state)))
-                    .orElse(true))
+        .filter(state ->
+            decision.whenFalse().map(branch -> execute(branch, branches.with(state))).orElse(true))
         .ifPresent(ends::add);
     if (!at.goOn(ends)) {
       at.state().markUnreachable();

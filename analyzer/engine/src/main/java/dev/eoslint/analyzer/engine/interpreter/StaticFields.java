@@ -66,11 +66,9 @@ final class StaticFields {
         .filter(field -> field.initialiser().isPresent() && !field.modifiers().contains("private"))
         .map(field -> new FieldSymbol(type, field))
         .filter(field -> isStatic(field) && !initialised.contains(field))
-        .filter(
-            field ->
-                interpreter.relevance().isClient(field.type())
-                    || field.type().arguments().stream()
-                        .anyMatch(interpreter.relevance()::isClient))
+        .filter(field ->
+            interpreter.relevance().isClient(field.type())
+                || field.type().arguments().stream().anyMatch(interpreter.relevance()::isClient))
         .toList();
   }
 
@@ -124,10 +122,9 @@ final class StaticFields {
   private boolean isReadBeforeItsBlock(FieldSymbol field) {
     return initialising.stream()
         .filter(reader -> reader.owner().equals(field.owner()))
-        .anyMatch(
-            reader ->
-                StaticAssignments.blocksUsing(field).stream()
-                    .anyMatch(block -> reader.declaration().site().compareTo(block.site()) < 0));
+        .anyMatch(reader ->
+            StaticAssignments.blocksUsing(field).stream()
+                .anyMatch(block -> reader.declaration().site().compareTo(block.site()) < 0));
   }
 
   private AbstractValue initialValue(FieldSymbol field, ExecutionContext at) {
@@ -160,12 +157,11 @@ final class StaticFields {
       for (int id : value.references()) {
         state
             .object(id, ConfigMap.class)
-            .filter(
-                map ->
-                    (map.entries().isEmpty() && StaticAssignments.blocksUsing(field).isEmpty())
-                        || FieldChanges.isHandedOn(field, method -> true)
-                        || !field.declaration().isFinal()
-                        || interpreter.laterChanges().writes().isMutated(field))
+            .filter(map ->
+                (map.entries().isEmpty() && StaticAssignments.blocksUsing(field).isEmpty())
+                    || FieldChanges.isHandedOn(field, method -> true)
+                    || !field.declaration().isFinal()
+                    || interpreter.laterChanges().writes().isMutated(field))
             .ifPresent(map -> state.update(id, map.incomplete()));
       }
     }
@@ -207,11 +203,10 @@ final class StaticFields {
     for (int id : initial.references()) {
       at.state()
           .object(id, ConfigMap.class)
-          .filter(
-              map ->
-                  !field.declaration().isFinal()
-                      && StaticAssignments.isAssignedInOwnFile(field)
-                      && !settings.isSetByBean(field))
+          .filter(map ->
+              !field.declaration().isFinal()
+                  && StaticAssignments.isAssignedInOwnFile(field)
+                  && !settings.isSetByBean(field))
           .ifPresent(map -> at.state().update(id, map.overwritten()));
     }
     for (Statement.Block block : StaticAssignments.blocksUsing(field)) {
@@ -224,12 +219,11 @@ final class StaticFields {
     settings.publish(field, at);
     at.state().restore(caller);
     heldBy(holder, name, at)
-        .ifPresent(
-            value -> {
-              interpreter.laterChanges().forgetHeld(value, at.state());
-              interpreter.laterChanges().forgetContent(field, value, at.state());
-              interpreter.laterChanges().addLaterFunctions(field, value, holder, at.state());
-            });
+        .ifPresent(value -> {
+          interpreter.laterChanges().forgetHeld(value, at.state());
+          interpreter.laterChanges().forgetContent(field, value, at.state());
+          interpreter.laterChanges().addLaterFunctions(field, value, holder, at.state());
+        });
   }
 
   private static Optional<AbstractValue> heldBy(

@@ -47,11 +47,10 @@ final class StaticSettings {
           .laterChanges()
           .writes()
           .loaderOf(field)
-          .filter(
-              loader ->
-                  StaticAssignments.blocksUsing(field).isEmpty()
-                      && !at.frame().entered().contains(loader)
-                      && !interpreter.relevance().leadsToClient(loader))
+          .filter(loader ->
+              StaticAssignments.blocksUsing(field).isEmpty()
+                  && !at.frame().entered().contains(loader)
+                  && !interpreter.relevance().leadsToClient(loader))
           .ifPresent(loader -> load(loader, at));
     }
   }

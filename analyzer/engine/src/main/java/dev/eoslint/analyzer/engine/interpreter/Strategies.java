@@ -125,13 +125,12 @@ record Strategies(Interpreter interpreter) {
     return value
         .selection()
         .beanName()
-        .flatMap(
-            name ->
-                oneOf(
-                    beansOf(value, state).stream()
-                        .filter(type -> interpreter.framework().isNamed(type, name))
-                        .toList(),
-                    state));
+        .flatMap(name ->
+            oneOf(
+                beansOf(value, state).stream()
+                    .filter(type -> interpreter.framework().isNamed(type, name))
+                    .toList(),
+                state));
   }
 
   /** A map that code has built is an object of the heap, or else the result of a call. */
@@ -211,15 +210,13 @@ record Strategies(Interpreter interpreter) {
     if (value instanceof AbstractValue.Choice) {
       List<TypeSymbol> known =
           value.alternatives().stream()
-              .flatMap(
-                  each ->
-                      state
-                          .object(each, HeapObject.Instance.class)
-                          .map(HeapObject.Instance::type)
-                          .filter(
-                              type ->
-                                  state.singleton(type.qualifiedName()).equals(each.onlyObject()))
-                          .stream())
+              .flatMap(each ->
+                  state
+                      .object(each, HeapObject.Instance.class)
+                      .map(HeapObject.Instance::type)
+                      .filter(
+                          type -> state.singleton(type.qualifiedName()).equals(each.onlyObject()))
+                      .stream())
               .toList();
       return known.size() == value.alternatives().size() ? known : List.of();
     }

@@ -289,9 +289,8 @@ final class SymbolicInputs {
             && namesProperty(field.annotations())) {
           interpreter
               .injected(field, declaring, at.state(), at.frame())
-              .ifPresent(
-                  value ->
-                      Fields.write(self, new FieldSymbol(declaring, field), value, at.state()));
+              .ifPresent(value ->
+                  Fields.write(self, new FieldSymbol(declaring, field), value, at.state()));
         }
       }
     }
@@ -315,13 +314,11 @@ final class SymbolicInputs {
           at.state()
               .object(self, Instance.class)
               .map(instance -> instance.fields().get(field.declaration().name()))
-              .ifPresent(
-                  holder ->
-                      getterOf(holder, at.state())
-                          .map(
-                              getter ->
-                                  new EvaluatedCall(getter, List.of(), field.declaration().site()))
-                          .ifPresent(call -> interpreter.dispatch().call(holder, call, at)));
+              .ifPresent(holder ->
+                  getterOf(holder, at.state())
+                      .map(getter ->
+                          new EvaluatedCall(getter, List.of(), field.declaration().site()))
+                      .ifPresent(call -> interpreter.dispatch().call(holder, call, at)));
         }
       }
     }

@@ -149,9 +149,8 @@ final class TargetChoices {
   boolean isGuessingAmong(List<TypeSymbol> types) {
     return running.stream()
         .filter(each -> each.target().reason() == Reason.GUESS)
-        .anyMatch(
-            each ->
-                types.stream().map(TypeSymbol::qualifiedName).allMatch(each.all().ids::contains));
+        .anyMatch(each ->
+            types.stream().map(TypeSymbol::qualifiedName).allMatch(each.all().ids::contains));
   }
 
   private AbstractValue during(Running target, Supplier<AbstractValue> code) {
@@ -173,13 +172,12 @@ final class TargetChoices {
     }
     Optional<TypeSymbol> receiver = at.state().projectTypeOf(self);
     return entered(site, at.frame())
-        .or(
-            () ->
-                running.stream()
-                    .filter(each -> each.target().reason() == Reason.GUESS)
-                    .filter(each -> receiver.isPresent() && each.target().type().equals(receiver))
-                    .filter(each -> each.isCallerOf(at.frame()))
-                    .findFirst())
+        .or(() ->
+            running.stream()
+                .filter(each -> each.target().reason() == Reason.GUESS)
+                .filter(each -> receiver.isPresent() && each.target().type().equals(receiver))
+                .filter(each -> each.isCallerOf(at.frame()))
+                .findFirst())
         .map(each -> each.choice(each.all().sharing(method)))
         .orElse(TargetChoice.ONLY);
   }
@@ -188,9 +186,8 @@ final class TargetChoices {
   Frame ofFunction(Site site, Frame caller) {
     return entered(site, caller)
         .filter(each -> each.target().reason() == Reason.GUESS)
-        .map(
-            each ->
-                new CallStep(site, each.target().name(), each.choice(List.of()), Optional.empty()))
+        .map(each ->
+            new CallStep(site, each.target().name(), each.choice(List.of()), Optional.empty()))
         .map(caller::via)
         .orElse(caller);
   }

@@ -152,12 +152,11 @@ final class TestedFlags {
         .flatMap(at.state()::variable)
         .flatMap(supplier -> at.state().object(supplier, Closure.class))
         .map(Closure::code)
-        .filter(
-            code ->
-                at.frame()
-                    .method()
-                    .filter(it -> it.declaration().site().contains(code.site()))
-                    .isPresent())
+        .filter(code ->
+            at.frame()
+                .method()
+                .filter(it -> it.declaration().site().contains(code.site()))
+                .isPresent())
         .flatMap(FixedSuppliers::resultOf)
         .flatMap(Expression::simpleName)
         .filter(name -> at.state().variable(name).isPresent())

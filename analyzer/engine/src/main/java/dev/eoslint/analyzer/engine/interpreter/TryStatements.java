@@ -155,45 +155,37 @@ final class TryStatements {
       Typestate.Handler described = describe(handler, attempt, at);
       Map<Thrown, List<State>> caught = new LinkedHashMap<>();
       matches(handler, left.keySet(), at)
-          .forEach(
-              (exception, match) -> {
-                State state = match == Match.CERTAIN ? left.remove(exception) : left.get(exception);
-                caught
-                    .computeIfAbsent(exception.ofAnyLibrary(), kind -> new ArrayList<>())
-                    .add(state);
-              });
+          .forEach((exception, match) -> {
+            State state = match == Match.CERTAIN ? left.remove(exception) : left.get(exception);
+            caught.computeIfAbsent(exception.ofAnyLibrary(), kind -> new ArrayList<>()).add(state);
+          });
       merged(caught, handler, at)
-          .forEach(
-              (exception, states) -> {
-                State start = State.join(states).orElseThrow();
-                start.protocol().enterHandler(status -> status.whenCaught(described));
-                enter(
-                    handler,
-                    caught.size() == 1 && isExpected(handler, at) ? guessed : List.of(),
-                    start,
-                    at);
-                run(handler, exception, start, ends, at);
-              });
+          .forEach((exception, states) -> {
+            State start = State.join(states).orElseThrow();
+            start.protocol().enterHandler(status -> status.whenCaught(described));
+            enter(
+                handler,
+                caught.size() == 1 && isExpected(handler, at) ? guessed : List.of(),
+                start,
+                at);
+            run(handler, exception, start, ends, at);
+          });
       if (caught.isEmpty()) {
         // Its exception is not known to be thrown here; its code still belongs to the application.
         State.join(thrown.values())
-            .or(
-                () ->
-                    Optional.of(entry.fork())
-                        .filter(
-                            state ->
-                                handler.types().stream()
-                                    .anyMatch(
-                                        type ->
-                                            ImplicitExceptions.reach(
-                                                at.frame().type().resolve(type).name(), state))))
-            .ifPresent(
-                state -> {
-                  state.protocol().enterHandler(status -> status.whenPerhapsCaught(described));
-                  Witnesses.guessedFailure(state);
-                  enter(handler, List.of(), state, at);
-                  run(handler, Thrown.ANYTHING, state, ends, at);
-                });
+            .or(() ->
+                Optional.of(entry.fork())
+                    .filter(state ->
+                        handler.types().stream()
+                            .anyMatch(type ->
+                                ImplicitExceptions.reach(
+                                    at.frame().type().resolve(type).name(), state))))
+            .ifPresent(state -> {
+              state.protocol().enterHandler(status -> status.whenPerhapsCaught(described));
+              Witnesses.guessedFailure(state);
+              enter(handler, List.of(), state, at);
+              run(handler, Thrown.ANYTHING, state, ends, at);
+            });
       }
     }
     left.forEach(at.exits()::throwsFrom);
@@ -211,9 +203,8 @@ final class TryStatements {
    */
   private static boolean isExpected(Statement.Catch handler, ExecutionContext at) {
     return handled(List.of(handler), at).stream()
-        .allMatch(
-            type ->
-                !type.startsWith("java.lang.") || type.equals("java.lang.NumberFormatException"));
+        .allMatch(type ->
+            !type.startsWith("java.lang.") || type.equals("java.lang.NumberFormatException"));
   }
 
   /** The kind of an exception only decides what becomes of a client that is left unfinished. */
@@ -251,11 +242,10 @@ final class TryStatements {
     OwnHelpers.Inlined inlined = OwnHelpers.inline(block, type);
     boolean straight =
         inlined.statements().stream()
-            .allMatch(
-                it ->
-                    it instanceof Statement.Block
-                        || it instanceof Statement.ExpressionStatement
-                        || it instanceof Statement.LocalVariables);
+            .allMatch(it ->
+                it instanceof Statement.Block
+                    || it instanceof Statement.ExpressionStatement
+                    || it instanceof Statement.LocalVariables);
     return inlined.calls().stream()
         .filter(call -> straight && inlined.calls().size() == 1 && call.arguments().isEmpty())
         .map(Expression::site)

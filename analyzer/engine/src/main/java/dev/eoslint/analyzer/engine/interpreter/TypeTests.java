@@ -22,10 +22,8 @@ final class TypeTests {
   static Optional<Boolean> isInstance(AbstractValue value, TypeSymbol tested, State state) {
     List<Optional<Boolean>> answers =
         value.alternatives().stream()
-            .map(
-                each ->
-                    ObjectClasses.ofInstance(each, state)
-                        .map(type -> type.lineage().contains(tested)))
+            .map(each ->
+                ObjectClasses.ofInstance(each, state).map(type -> type.lineage().contains(tested)))
             .distinct()
             .toList();
     return answers.size() == 1 ? answers.get(0) : Optional.empty();

@@ -54,12 +54,10 @@ record UnfinishedFields(Map<String, AbstractValue> values) {
 
   private static void assign(AbstractValue object, Map<String, AbstractValue> fields, State state) {
     if (object instanceof AbstractValue.Reference reference) {
-      fields.forEach(
-          (field, value) ->
-              state
-                  .object(object, Instance.class)
-                  .ifPresent(
-                      instance -> state.update(reference.id(), instance.with(field, value))));
+      fields.forEach((field, value) ->
+          state
+              .object(object, Instance.class)
+              .ifPresent(instance -> state.update(reference.id(), instance.with(field, value))));
     }
   }
 }

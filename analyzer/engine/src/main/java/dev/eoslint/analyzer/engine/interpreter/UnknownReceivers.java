@@ -53,11 +53,10 @@ record UnknownReceivers(Interpreter interpreter) {
         .type()
         .flatMap(JavaType::symbol)
         .map(symbol -> onOpaque(opaque, symbol, UnfinishedFields.NONE, call, at))
-        .orElseGet(
-            () ->
-                interpreter
-                    .libraryCalls()
-                    .call(libraryTypeOf(opaque, call), Optional.of(opaque), call, at));
+        .orElseGet(() ->
+            interpreter
+                .libraryCalls()
+                .call(libraryTypeOf(opaque, call), Optional.of(opaque), call, at));
   }
 
   /**
@@ -68,10 +67,9 @@ record UnknownReceivers(Interpreter interpreter) {
       AbstractValue.Opaque receiver, EvaluatedCall call) {
     return receiver
         .type()
-        .filter(
-            type ->
-                !type.is("java.lang.Object")
-                    || LibraryName.METHOD_OF_EVERY_OBJECT.matches(call.name()));
+        .filter(type ->
+            !type.is("java.lang.Object")
+                || LibraryName.METHOD_OF_EVERY_OBJECT.matches(call.name()));
   }
 
   private AbstractValue onOpaque(
@@ -224,16 +222,15 @@ record UnknownReceivers(Interpreter interpreter) {
         .choose(type, call, at.state())
         // Entering a method without a body would dispatch to this candidate again, without end.
         .filter(method -> method.declaration().body().isPresent())
-        .map(
-            method ->
-                inherited.lendTo(
-                    object,
-                    at.state(),
-                    () ->
-                        interpreter
-                            .dispatch()
-                            .enter(type, object, call, at)
-                            .orElseGet(AbstractValue::opaque)))
+        .map(method ->
+            inherited.lendTo(
+                object,
+                at.state(),
+                () ->
+                    interpreter
+                        .dispatch()
+                        .enter(type, object, call, at)
+                        .orElseGet(AbstractValue::opaque)))
         .orElseGet(AbstractValue::opaque);
   }
 
@@ -268,16 +265,14 @@ record UnknownReceivers(Interpreter interpreter) {
     AbstractValue result =
         libraries
             .askSuperTypes(type, receiver, call, at)
-            .orElseGet(
-                () ->
-                    libraries.unknownResult(
-                        Optional.of(JavaType.of(type)), Optional.of(receiver), call, at));
+            .orElseGet(() ->
+                libraries.unknownResult(
+                    Optional.of(JavaType.of(type)), Optional.of(receiver), call, at));
     return interpreter
         .callTargets()
         .choose(type, call, at.state())
-        .map(
-            method ->
-                interpreter.symbolicInputs().materialise(result, method.returnType(), at.state()))
+        .map(method ->
+            interpreter.symbolicInputs().materialise(result, method.returnType(), at.state()))
         .orElse(result);
   }
 }

@@ -28,9 +28,8 @@ final class BlankTests implements LibrarySemantics {
     Optional<AbstractValue> tested = byHelper ? call.argument(0) : call.receiver();
     return tested
         .filter(text -> Scalars.hasText(text) || (byHelper && text instanceof AbstractValue.Null))
-        .map(
-            text ->
-                AbstractValue.known(
-                    Boolean.toString(Scalars.hasText(text) == asksForText), call.site()));
+        .map(text ->
+            AbstractValue.known(
+                Boolean.toString(Scalars.hasText(text) == asksForText), call.site()));
   }
 }

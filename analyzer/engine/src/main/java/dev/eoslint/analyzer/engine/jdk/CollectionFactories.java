@@ -58,14 +58,12 @@ final class CollectionFactories {
       // An unmodifiable collection is a view, which shows later changes.
       return invocation
           .argument(0)
-          .filter(
-              source ->
-                  type.equals("java.util.Collections")
-                      && invocation.state().object(source, Sequence.class).isPresent())
-          .or(
-              () ->
-                  Optional.of(
-                      invocation.state().reference(called.contains("Set") ? copy.ofSome() : copy)));
+          .filter(source ->
+              type.equals("java.util.Collections")
+                  && invocation.state().object(source, Sequence.class).isPresent())
+          .or(() ->
+              Optional.of(
+                  invocation.state().reference(called.contains("Set") ? copy.ofSome() : copy)));
     } else if (called.equals("java.util.Collections.addAll")
         || called.equals("java.util.Arrays.fill")) {
       SequenceChanges.insert(
@@ -91,10 +89,8 @@ final class CollectionFactories {
         ? new AbstractValue.Opaque(
             opaque
                 .type()
-                .map(
-                    type ->
-                        JavaType.library("java.util.stream.Stream")
-                            .withArguments(type.arguments())),
+                .map(type ->
+                    JavaType.library("java.util.stream.Stream").withArguments(type.arguments())),
             opaque.sources())
         : elements;
   }
@@ -136,12 +132,11 @@ final class CollectionFactories {
         : invocation
             .state()
             .object(source.get(), Sequence.class)
-            .orElseGet(
-                () ->
-                    new Sequence(
-                        List.of(Sequences.element(source.get(), invocation.state())),
-                        false,
-                        Optional.empty()));
+            .orElseGet(() ->
+                new Sequence(
+                    List.of(Sequences.element(source.get(), invocation.state())),
+                    false,
+                    Optional.empty()));
   }
 
   private static boolean isCapacity(AbstractValue argument) {
@@ -164,20 +159,16 @@ final class CollectionFactories {
             .collect(Collectors.toSet());
     return asked.contains(creation.site())
         || owner.fields().stream()
-            .filter(
-                field ->
-                    field.modifiers().contains("private")
-                        && field
-                            .initialiser()
-                            .map(Expression::site)
-                            .equals(Optional.of(creation.site())))
-            .anyMatch(
-                field ->
-                    TreeWalk.find(Expression.class, owner)
-                        .filter(
-                            use ->
-                                new TypedExpression(use, type)
-                                    .mayName(new FieldSymbol(type, field)))
-                        .allMatch(use -> asked.contains(use.site())));
+            .filter(field ->
+                field.modifiers().contains("private")
+                    && field
+                        .initialiser()
+                        .map(Expression::site)
+                        .equals(Optional.of(creation.site())))
+            .anyMatch(field ->
+                TreeWalk.find(Expression.class, owner)
+                    .filter(
+                        use -> new TypedExpression(use, type).mayName(new FieldSymbol(type, field)))
+                    .allMatch(use -> asked.contains(use.site())));
   }
 }

@@ -116,12 +116,11 @@ final class CollectionSemantics implements LibrarySemantics {
           Constants.forgotten(Sequences.element(receiver, invocation.state()), invocation.state());
       invocation.arguments().stream()
           .filter(each -> invocation.state().object(each, Instance.class).isEmpty())
-          .forEach(
-              function ->
-                  runOver(
-                      function,
-                      List.of(AbstractValue.derivedFrom(element.sources()), element),
-                      invocation));
+          .forEach(function ->
+              runOver(
+                  function,
+                  List.of(AbstractValue.derivedFrom(element.sources()), element),
+                  invocation));
     }
     return Optional.of(invocation.derivedResult());
   }
@@ -165,12 +164,11 @@ final class CollectionSemantics implements LibrarySemantics {
       return Optional.empty();
     }
     Optional<ClientPools.Taken> taken = ClientPools.take(sequence.elements(), invocation.state());
-    return taken.map(
-        one -> {
-          Sequence left = new Sequence(one.left(), false, sequence.elementType());
-          receiver.references().forEach(id -> invocation.state().update(id, left));
-          return QueueSemantics.taken(one.client(), invocation);
-        });
+    return taken.map(one -> {
+      Sequence left = new Sequence(one.left(), false, sequence.elementType());
+      receiver.references().forEach(id -> invocation.state().update(id, left));
+      return QueueSemantics.taken(one.client(), invocation);
+    });
   }
 
   /** A stream whose elements several threads take. */
@@ -259,11 +257,10 @@ final class CollectionSemantics implements LibrarySemantics {
     } else if (receiver.typeIfOpaque().filter(GenericResults::isMap).isPresent()) {
       List<AbstractValue> entry =
           receiver.typeIfOpaque().orElseThrow().arguments().stream()
-              .map(
-                  type ->
-                      AbstractValue.ofType(type)
-                          .withSources(receiver.sources())
-                          .selected(receiver.selection().ofElement()))
+              .map(type ->
+                  AbstractValue.ofType(type)
+                      .withSources(receiver.sources())
+                      .selected(receiver.selection().ofElement()))
               .toList();
       invocation
           .state()
@@ -310,11 +307,10 @@ final class CollectionSemantics implements LibrarySemantics {
     }
     return AbstractValue.join(
         apart.stream()
-            .map(
-                each ->
-                    invocation
-                        .engine()
-                        .run(closure, List.of(each), invocation.state(), frame, Timing.IN_PLACE))
+            .map(each ->
+                invocation
+                    .engine()
+                    .run(closure, List.of(each), invocation.state(), frame, Timing.IN_PLACE))
             .toList());
   }
 

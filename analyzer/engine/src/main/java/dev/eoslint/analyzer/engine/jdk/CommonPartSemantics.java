@@ -57,10 +57,9 @@ final class CommonPartSemantics implements LibrarySemantics {
       return Syntax.expressionsAround(call.site(), call.frame()).stream()
           .filter(written -> written.site().equals(call.site()))
           .findFirst()
-          .flatMap(
-              written ->
-                  RangeIndexes.remainder(
-                      written, call.argumentOrOpaque(0), call.argumentOrOpaque(1), call.frame()));
+          .flatMap(written ->
+              RangeIndexes.remainder(
+                  written, call.argumentOrOpaque(0), call.argumentOrOpaque(1), call.frame()));
     } else if (isComputedFromCommonParts(call)) {
       return part(CommonPart.COMPUTED, call);
     } else if (OF_ENUM.contains(method)
@@ -137,15 +136,14 @@ final class CommonPartSemantics implements LibrarySemantics {
   private static Optional<AbstractValue> onAnyIndex(Invocation call) {
     return call.receiverAttribute(COUNT)
         .filter(any -> call.method().equals("forEach") || call.method().equals("mapToObj"))
-        .map(
-            index ->
-                call.engine()
-                    .run(
-                        call.argumentOrOpaque(0),
-                        List.of(index),
-                        call.state(),
-                        call.frame().inLoop(call.site()),
-                        Engine.Timing.REPEATEDLY))
+        .map(index ->
+            call.engine()
+                .run(
+                    call.argumentOrOpaque(0),
+                    List.of(index),
+                    call.state(),
+                    call.frame().inLoop(call.site()),
+                    Engine.Timing.REPEATEDLY))
         .map(made -> call.state().reference(HeapObject.Sequence.ofJust(List.of(made)).opened()));
   }
 

@@ -28,13 +28,12 @@ public final class Durations {
     return state
         .attribute(value, NANOSECONDS)
         .filter(length -> length.text().isPresent())
-        .map(
-            length ->
-                Scalars.part(
-                    length,
-                    new BigInteger(length.text().orElseThrow())
-                        .divide(BigInteger.valueOf(1_000_000))
-                        .toString()))
+        .map(length ->
+            Scalars.part(
+                length,
+                new BigInteger(length.text().orElseThrow())
+                    .divide(BigInteger.valueOf(1_000_000))
+                    .toString()))
         .orElse(value);
   }
 }

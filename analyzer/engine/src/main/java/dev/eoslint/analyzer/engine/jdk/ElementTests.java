@@ -55,11 +55,10 @@ final class ElementTests {
       List<AbstractValue> elements, AbstractValue value, State state) {
     List<Boolean> answers =
         elements.stream()
-            .flatMap(
-                element ->
-                    Scalars.equal(element, value)
-                        .or(() -> Constants.areSameOfEnum(element, value, state))
-                        .stream())
+            .flatMap(element ->
+                Scalars.equal(element, value)
+                    .or(() -> Constants.areSameOfEnum(element, value, state))
+                    .stream())
             .toList();
     return answers.size() == elements.size()
         ? Optional.of(answers.contains(true))

@@ -138,12 +138,8 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
     return invocation
         .receiverAs(ConfigMap.class)
         .filter(map -> !map.complete())
-        .flatMap(
-            map ->
-                invocation
-                    .argumentOrOpaque(0)
-                    .text()
-                    .filter(key -> !map.entries().containsKey(key)))
+        .flatMap(map ->
+            invocation.argumentOrOpaque(0).text().filter(key -> !map.entries().containsKey(key)))
         .flatMap(key -> environment.definedProperty(key, invocation.site()))
         .map(AbstractValue::of);
   }

@@ -54,10 +54,9 @@ public final class ExecutorSemantics implements LibrarySemantics {
   public static List<AbstractValue> withoutCovered(List<AbstractValue> receivers, State state) {
     boolean anyUnknown =
         receivers.stream()
-            .anyMatch(
-                each ->
-                    each instanceof AbstractValue.Opaque opaque
-                        && opaque.type().flatMap(JavaType::symbol).isEmpty());
+            .anyMatch(each ->
+                each instanceof AbstractValue.Opaque opaque
+                    && opaque.type().flatMap(JavaType::symbol).isEmpty());
     return anyUnknown
         ? receivers.stream().filter(each -> !isOneThread(each, state)).toList()
         : receivers;

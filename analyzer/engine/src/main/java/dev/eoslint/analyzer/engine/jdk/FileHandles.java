@@ -85,11 +85,10 @@ public final class FileHandles implements LibrarySemantics {
     }
     return call.state()
         .attribute(source, NAME)
-        .or(
-            () ->
-                inWorkingDirectory(source.asValue())
-                    .or(() -> patternOf(source.asValue()))
-                    .map(name -> AbstractValue.known(name, call.site())));
+        .or(() ->
+            inWorkingDirectory(source.asValue())
+                .or(() -> patternOf(source.asValue()))
+                .map(name -> AbstractValue.known(name, call.site())));
   }
 
   /** Returns whether {@code source} stands for a resource. */
@@ -118,11 +117,10 @@ public final class FileHandles implements LibrarySemantics {
 
   private static Optional<AbstractValue> opened(Invocation call, boolean onClassPath) {
     return nameOf(call.argumentOrOpaque(0), call)
-        .map(
-            name ->
-                call.newObject(
-                    STREAM,
-                    onClassPath ? Map.of(NAME, name, ON_CLASS_PATH, name) : Map.of(NAME, name)));
+        .map(name ->
+            call.newObject(
+                STREAM,
+                onClassPath ? Map.of(NAME, name, ON_CLASS_PATH, name) : Map.of(NAME, name)));
   }
 
   private static Optional<AbstractValue> joined(List<AbstractValue> parts, Invocation call) {

@@ -74,11 +74,10 @@ final class ListedElements implements LibrarySemantics {
             .flatMap(list -> listing(call.argumentOrOpaque(0), call));
     added
         .map(listing::followedBy)
-        .map(
-            all ->
-                all.inOrder()
-                    .map(each -> Sequence.array(each).as(Sequence.Shape.LIST))
-                    .orElseGet(all::asSequence))
+        .map(all ->
+            all.inOrder()
+                .map(each -> Sequence.array(each).as(Sequence.Shape.LIST))
+                .orElseGet(all::asSequence))
         .ifPresent(all -> call.receivers().forEach(id -> call.state().update(id, all)));
     return added.map(any -> AbstractValue.opaque());
   }

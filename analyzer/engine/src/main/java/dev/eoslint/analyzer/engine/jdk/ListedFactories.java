@@ -76,12 +76,11 @@ final class ListedFactories {
   /** Returns the listing of {@code stream}, or else one element that stands for all of it. */
   static Listing orUnknown(AbstractValue stream, Invocation call) {
     return ListedElements.listing(stream, call)
-        .orElseGet(
-            () -> {
-              AbstractValue any = Sequences.element(stream, call.state());
-              Escapes.share(any, call.state());
-              return new Listing(List.of(new Item(any, Presence.ANY_NUMBER, 0)));
-            });
+        .orElseGet(() -> {
+          AbstractValue any = Sequences.element(stream, call.state());
+          Escapes.share(any, call.state());
+          return new Listing(List.of(new Item(any, Presence.ANY_NUMBER, 0)));
+        });
   }
 
   private static Optional<Sequence> range(Invocation call) {
@@ -97,9 +96,8 @@ final class ListedFactories {
     long after = ends.get(1) + (call.method().equals("range") ? 0 : 1);
     List<AbstractValue> numbers =
         Stream.iterate(ends.get(0), number -> number < after, number -> number + 1)
-            .map(
-                number ->
-                    Scalars.ofType(AbstractValue.known(number.toString(), call.site()), "int"))
+            .map(number ->
+                Scalars.ofType(AbstractValue.known(number.toString(), call.site()), "int"))
             .toList();
     return Optional.of(Listing.ordered(numbers).behind(Optional.empty()));
   }

@@ -42,17 +42,11 @@ final class ListedStages {
           case "distinct" -> before.distinct();
           case "sorted" -> sorted(before, call);
           case "skip" ->
-              count.flatMap(
-                  some ->
-                      before
-                          .inOrder()
-                          .map(all -> Listing.ordered(all.stream().skip(some).toList())));
+              count.flatMap(some ->
+                  before.inOrder().map(all -> Listing.ordered(all.stream().skip(some).toList())));
           case "limit" ->
-              count.flatMap(
-                  some ->
-                      before
-                          .inOrder()
-                          .map(all -> Listing.ordered(all.stream().limit(some).toList())));
+              count.flatMap(some ->
+                  before.inOrder().map(all -> Listing.ordered(all.stream().limit(some).toList())));
           default -> Optional.empty();
         };
     return next.map(listing -> streamOf(listing, call));
@@ -101,10 +95,9 @@ final class ListedStages {
             ? (before.isOrdered() ? flat : flat.unordered())
             : new Listing(items);
     return Optional.of(after)
-        .filter(
-            any ->
-                after.items().size() <= Listing.MOST
-                    && StateComparison.holds(start, start, call.state()));
+        .filter(any ->
+            after.items().size() <= Listing.MOST
+                && StateComparison.holds(start, start, call.state()));
   }
 
   private static Listing inner(AbstractValue stream, Presence outer, Invocation call) {

@@ -30,9 +30,8 @@ final class MapBuilders implements LibrarySemantics {
         .filter(builder -> builder.type().is(BUILDER))
         .flatMap(builder -> builder.attribute(CONTENT))
         .flatMap(AbstractValue::onlyObject)
-        .flatMap(
-            id ->
-                call.state().object(id, ConfigMap.class).flatMap(map -> onBuilder(id, map, call)));
+        .flatMap(id ->
+            call.state().object(id, ConfigMap.class).flatMap(map -> onBuilder(id, map, call)));
   }
 
   /**

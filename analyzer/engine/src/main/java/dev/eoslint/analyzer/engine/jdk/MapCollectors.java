@@ -74,13 +74,11 @@ final class MapCollectors {
   /** Returns the collector that {@code collectingAndThen} makes of such a collector. */
   static Optional<AbstractValue> withFinisher(Invocation invocation) {
     return collector(invocation)
-        .filter(
-            inner ->
-                invocation.calls(COLLECTORS, "collectingAndThen")
-                    && inner.attribute(FINISHER).isEmpty())
-        .map(
-            inner ->
-                invocation.state().reference(inner.with(FINISHER, invocation.argumentOrOpaque(1))));
+        .filter(inner ->
+            invocation.calls(COLLECTORS, "collectingAndThen")
+                && inner.attribute(FINISHER).isEmpty())
+        .map(inner ->
+            invocation.state().reference(inner.with(FINISHER, invocation.argumentOrOpaque(1))));
   }
 
   private static AbstractValue finished(
@@ -123,12 +121,11 @@ final class MapCollectors {
     return function.typeIfOpaque().filter(IDENTITY::equals).isPresent()
         || state
             .object(function, HeapObject.Closure.class)
-            .filter(
-                closure ->
-                    closure.code() instanceof Expression.Lambda lambda
-                        && lambda.body() instanceof Statement.ExpressionStatement body
-                        && lambda.parameters().stream()
-                            .anyMatch(new TypedExpression(body.expression(), closure.in())::names))
+            .filter(closure ->
+                closure.code() instanceof Expression.Lambda lambda
+                    && lambda.body() instanceof Statement.ExpressionStatement body
+                    && lambda.parameters().stream()
+                        .anyMatch(new TypedExpression(body.expression(), closure.in())::names))
             .isPresent();
   }
 
@@ -176,10 +173,9 @@ final class MapCollectors {
         .object(element, LibraryObject.class)
         .flatMap(LibraryObject::creation)
         .filter(pair -> written.isInCode() && !pair.contains(written))
-        .filter(
-            pair ->
-                Syntax.expressionsAround(pair, invocation.frame()).stream()
-                    .anyMatch(code -> code.site().equals(pair) && code.arguments().size() == 2))
+        .filter(pair ->
+            Syntax.expressionsAround(pair, invocation.frame()).stream()
+                .anyMatch(code -> code.site().equals(pair) && code.arguments().size() == 2))
         .orElse(written);
   }
 

@@ -69,21 +69,19 @@ final class MapFactories {
           "org.apache.kafka.common.utils.Utils.propsToStringMap" ->
           invocation
               .argument(0)
-              .map(
-                  source ->
-                      made(
-                          ConfigMap.of(source, invocation.state())
-                              .map(ConfigMap::withDefaultsAsOwn)
-                              .orElseGet(() -> ConfigMap.unknown(source, invocation.site())),
-                          invocation));
+              .map(source ->
+                  made(
+                      ConfigMap.of(source, invocation.state())
+                          .map(ConfigMap::withDefaultsAsOwn)
+                          .orElseGet(() -> ConfigMap.unknown(source, invocation.site())),
+                      invocation));
       case "java.util.Collections.unmodifiableMap", "java.util.Collections.synchronizedMap" ->
           invocation
               .argument(0)
-              .map(
-                  viewed ->
-                      viewed instanceof AbstractValue.Reference
-                          ? viewed
-                          : made(MapSemantics.copyOf(viewed, invocation), invocation));
+              .map(viewed ->
+                  viewed instanceof AbstractValue.Reference
+                      ? viewed
+                      : made(MapSemantics.copyOf(viewed, invocation), invocation));
       case "com.google.common.collect.Maps.newHashMap",
           "com.google.common.collect.Maps.newLinkedHashMap" ->
           Optional.of(create(invocation));

@@ -24,16 +24,14 @@ final class MapKeys {
   /** Returns the name of {@code key}, if it is known which keys it equals. */
   static Optional<String> name(AbstractValue key, State state) {
     return key.text()
-        .or(
-            () ->
-                state
-                    .object(key, Instance.class)
-                    .flatMap(
-                        object ->
-                            object
-                                .constant()
-                                .flatMap(AbstractValue::text)
-                                .map(constant -> Constants.nameOf(object.enumType(), constant))));
+        .or(() ->
+            state
+                .object(key, Instance.class)
+                .flatMap(object ->
+                    object
+                        .constant()
+                        .flatMap(AbstractValue::text)
+                        .map(constant -> Constants.nameOf(object.enumType(), constant))));
   }
 
   /**
@@ -100,9 +98,8 @@ final class MapKeys {
     // The parts of a constant such as GROUP + "-tx" come before the declaration that joins them.
     Optional<Site> declaration =
         origins.stream()
-            .filter(
-                site ->
-                    origins.stream().anyMatch(part -> !part.equals(site) && site.contains(part)))
+            .filter(site ->
+                origins.stream().anyMatch(part -> !part.equals(site) && site.contains(part)))
             .reduce((part, whole) -> whole);
     return declaration.or(() -> origins.stream().findFirst());
   }

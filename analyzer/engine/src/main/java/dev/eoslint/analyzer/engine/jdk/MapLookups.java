@@ -62,10 +62,9 @@ record MapLookups(ConfigMap map, Invocation call) {
     }
     return name.flatMap(known -> KeyedStrategies.under(known, map, call))
         .or(() -> oneOfTheCode(key))
-        .map(
-            code ->
-                Sequences.anyOf(
-                    List.of(code, fallback.orElseGet(AbstractValue.Null::new)), call.state()))
+        .map(code ->
+            Sequences.anyOf(
+                List.of(code, fallback.orElseGet(AbstractValue.Null::new)), call.state()))
         .orElseGet(this::anyObject);
   }
 
@@ -99,10 +98,9 @@ record MapLookups(ConfigMap map, Invocation call) {
     // A function that yields null adds no entry.
     boolean there =
         asked.stream()
-            .anyMatch(
-                entry ->
-                    entry.isPreset()
-                        || (!entry.conditional() && entry.value() instanceof AbstractValue.Scalar));
+            .anyMatch(entry ->
+                entry.isPreset()
+                    || (!entry.conditional() && entry.value() instanceof AbstractValue.Scalar));
     // An empty map may be a buffer, and a file of the tree only an example.
     boolean absent =
         asked.isEmpty()
@@ -179,20 +177,19 @@ record MapLookups(ConfigMap map, Invocation call) {
    */
   AbstractValue anyValue() {
     return oneOfTheCode(AbstractValue.opaque())
-        .orElseGet(
-            () -> {
-              Sources.parts(map).forEach(value -> Escapes.escape(value, call.state()));
-              List<JavaType> types =
-                  Sources.parts(map).stream()
-                      .filter(value -> !Sources.holdsClient(value, call.state()))
-                      .flatMap(value -> call.state().objects(value, Instance.class).stream())
-                      .map(object -> JavaType.of(object.type()))
-                      .distinct()
-                      .toList();
-              return types.size() == 1
-                  ? AbstractValue.ofType(types.get(0)).withSources(anyObject().sources())
-                  : anyObject();
-            });
+        .orElseGet(() -> {
+          Sources.parts(map).forEach(value -> Escapes.escape(value, call.state()));
+          List<JavaType> types =
+              Sources.parts(map).stream()
+                  .filter(value -> !Sources.holdsClient(value, call.state()))
+                  .flatMap(value -> call.state().objects(value, Instance.class).stream())
+                  .map(object -> JavaType.of(object.type()))
+                  .distinct()
+                  .toList();
+          return types.size() == 1
+              ? AbstractValue.ofType(types.get(0)).withSources(anyObject().sources())
+              : anyObject();
+        });
   }
 
   private boolean isWatched() {
@@ -210,13 +207,12 @@ record MapLookups(ConfigMap map, Invocation call) {
     // The constant of an unseen class is kept under a placeholder.
     return map.entries().entrySet().stream()
         .filter(any -> certain)
-        .map(
-            entry ->
-                List.of(
-                    entry.getKey().startsWith("${")
-                        ? AbstractValue.opaque()
-                        : MapKeys.key(entry.getKey(), entry.getValue().site(), call.state()),
-                    entry.getValue().value()))
+        .map(entry ->
+            List.of(
+                entry.getKey().startsWith("${")
+                    ? AbstractValue.opaque()
+                    : MapKeys.key(entry.getKey(), entry.getValue().site(), call.state()),
+                entry.getValue().value()))
         .toList();
   }
 
@@ -234,17 +230,15 @@ record MapLookups(ConfigMap map, Invocation call) {
     return oneOfTheCode(AbstractValue.opaque())
         .or(map::quantity)
         .filter(any -> !call.method().equals("keySet"))
-        .map(
-            code ->
-                call.method().equals("values")
-                    ? code
-                    : MapEntries.create(AbstractValue.opaque(), code, call))
+        .map(code ->
+            call.method().equals("values")
+                ? code
+                : MapEntries.create(AbstractValue.opaque(), code, call))
         .<AbstractValue>map(
             element -> call.state().reference(Sequence.ofJust(List.of(element)).opened()))
-        .orElseGet(
-            () ->
-                AbstractValue.derivedFrom(
-                    call.method().equals("values") ? anyObject().sources() : Set.of()));
+        .orElseGet(() ->
+            AbstractValue.derivedFrom(
+                call.method().equals("values") ? anyObject().sources() : Set.of()));
   }
 
   /** A map of functions or strategies: whichever of them an unknown key selects is in view. */
@@ -259,10 +253,9 @@ record MapLookups(ConfigMap map, Invocation call) {
     boolean onlyCode =
         !values.isEmpty()
             && values.stream()
-                .allMatch(
-                    value ->
-                        !call.state().objects(value, Closure.class).isEmpty()
-                            || (map.complete() && MapKeys.isCode(value, call.state())));
+                .allMatch(value ->
+                    !call.state().objects(value, Closure.class).isEmpty()
+                        || (map.complete() && MapKeys.isCode(value, call.state())));
     return onlyCode ? Optional.of(Sequences.anyOf(values, call.state())) : Optional.empty();
   }
 

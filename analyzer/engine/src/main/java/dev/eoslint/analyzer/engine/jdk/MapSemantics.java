@@ -120,9 +120,8 @@ final class MapSemantics implements LibrarySemantics {
       invocation
           .state()
           .objects(receiver, ConfigMap.class)
-          .forEach(
-              map ->
-                  Sources.parts(map).forEach(value -> Escapes.escape(value, invocation.state())));
+          .forEach(map ->
+              Sources.parts(map).forEach(value -> Escapes.escape(value, invocation.state())));
     }
     return Optional.of(result);
   }
@@ -154,12 +153,11 @@ final class MapSemantics implements LibrarySemantics {
           lookups.holdsCode()
               ? Optional.empty()
               : MapViews.entries(map.withoutDefaults(), invocation)
-                  .flatMap(
-                      entries ->
-                          ListedElements.forEach(
-                              entries,
-                              entry -> MapEntries.pairOf(entry, invocation.state()),
-                              invocation))
+                  .flatMap(entries ->
+                      ListedElements.forEach(
+                          entries,
+                          entry -> MapEntries.pairOf(entry, invocation.state()),
+                          invocation))
                   .map(answer);
       case "containsKey", "isEmpty" -> lookups.test().map(answer);
       case "merge", "compute", "computeIfPresent" -> updates.recomputed().map(change);
@@ -229,13 +227,11 @@ final class MapSemantics implements LibrarySemantics {
         .map(text -> map.with(text, new Entry(value, site, text, false)))
         // Entries are kept by text, which does not tell 1 from 1L or "1".
         .map(changed -> ScalarType.of(key).isNumeric() ? changed.escaped() : changed)
-        .orElseGet(
-            () ->
-                (key.asValue() instanceof Value.Composite && !value.isQuantity()
-                        ? map.incomplete().escaped()
-                        : map.withOther(value))
-                    .lostAt(
-                        new UnseenInput(key.lostAt().orElse(site), value.text().isEmpty()), map));
+        .orElseGet(() ->
+            (key.asValue() instanceof Value.Composite && !value.isQuantity()
+                    ? map.incomplete().escaped()
+                    : map.withOther(value))
+                .lostAt(new UnseenInput(key.lostAt().orElse(site), value.text().isEmpty()), map));
   }
 
   /** What the function returns is in the map afterwards, with the data that flows into it. */

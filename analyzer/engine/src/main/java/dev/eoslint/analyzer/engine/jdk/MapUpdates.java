@@ -85,12 +85,11 @@ record MapUpdates(ConfigMap map, Invocation call) {
   /** Returns {@code map} with another value in the entry of {@code key}. */
   static ConfigMap revalued(ConfigMap map, String key, AbstractValue value) {
     return Optional.ofNullable(map.entries().get(key))
-        .map(
-            old ->
-                map.with(
-                    key,
-                    new ConfigMap.Entry(
-                        value, old.site(), old.spelling(), old.conditional(), old.overridable())))
+        .map(old ->
+            map.with(
+                key,
+                new ConfigMap.Entry(
+                    value, old.site(), old.spelling(), old.conditional(), old.overridable())))
         .orElse(map);
   }
 

@@ -39,15 +39,13 @@ final class MapViews implements LibrarySemantics {
   static Optional<AbstractValue> view(int id, ConfigMap map, Invocation call) {
     boolean names = WITH_DEFAULTS.contains(call.method());
     return entries(names ? map : map.withoutDefaults(), call)
-        .map(
-            entries ->
-                entries.items().stream().flatMap(entry -> part(entry, call).stream()).toList())
-        .map(
-            items -> {
-              Sources.parts(map).forEach(value -> Escapes.escape(value, call.state()));
-              Listing listing = new Listing(items, Optional.of(id).filter(any -> !names));
-              return call.state().reference(listing.behind(Optional.empty()));
-            });
+        .map(entries ->
+            entries.items().stream().flatMap(entry -> part(entry, call).stream()).toList())
+        .map(items -> {
+          Sources.parts(map).forEach(value -> Escapes.escape(value, call.state()));
+          Listing listing = new Listing(items, Optional.of(id).filter(any -> !names));
+          return call.state().reference(listing.behind(Optional.empty()));
+        });
   }
 
   private static Optional<Item> part(Item entry, Invocation call) {
@@ -98,18 +96,17 @@ final class MapViews implements LibrarySemantics {
   private static List<Item> items(ConfigMap map, Predicate<Entry> wanted, Invocation call) {
     return map.entries().entrySet().stream()
         .filter(each -> wanted.test(each.getValue()))
-        .map(
-            each -> {
-              Entry entry = each.getValue();
-              return new Item(
-                  MapEntries.create(
-                      MapKeys.key(each.getKey(), entry.site(), call.state()),
-                      Scalars.seenAt(entry.value(), entry.site()),
-                      call),
-                  entry.isPutOnAllPaths() ? Presence.ONCE : Presence.PERHAPS,
-                  0,
-                  Optional.of(each.getKey()));
-            })
+        .map(each -> {
+          Entry entry = each.getValue();
+          return new Item(
+              MapEntries.create(
+                  MapKeys.key(each.getKey(), entry.site(), call.state()),
+                  Scalars.seenAt(entry.value(), entry.site()),
+                  call),
+              entry.isPutOnAllPaths() ? Presence.ONCE : Presence.PERHAPS,
+              0,
+              Optional.of(each.getKey()));
+        })
         .toList();
   }
 
@@ -200,9 +197,8 @@ final class MapViews implements LibrarySemantics {
       view.items().stream()
           .filter(item -> item.value().equals(entry))
           .flatMap(item -> item.key().stream())
-          .forEach(
-              key ->
-                  change(id, map -> MapUpdates.revalued(map, key, call.argumentOrOpaque(0)), call));
+          .forEach(key ->
+              change(id, map -> MapUpdates.revalued(map, key, call.argumentOrOpaque(0)), call));
     } else {
       change(id, ConfigMap::escaped, call);
     }

@@ -70,9 +70,8 @@ final class Memoizers implements LibrarySemantics {
     Optional<Integer> known =
         state
             .singleton(name)
-            .or(
-                () ->
-                    get.receiverAttribute(FixedSuppliers.VALUE).flatMap(AbstractValue::onlyObject));
+            .or(() ->
+                get.receiverAttribute(FixedSuppliers.VALUE).flatMap(AbstractValue::onlyObject));
     if (known.isPresent()) {
       return new AbstractValue.Reference(known.get());
     }

@@ -112,11 +112,10 @@ final class NumberSemantics implements LibrarySemantics {
     } else if (invocation.method().equals("of")) {
       nanoseconds = Optional.empty();
     }
-    return nanoseconds.map(
-        amount ->
-            invocation.newObject(
-                DURATION,
-                Map.of(NANOSECONDS, AbstractValue.known(amount.toString(), invocation.site()))));
+    return nanoseconds.map(amount ->
+        invocation.newObject(
+            DURATION,
+            Map.of(NANOSECONDS, AbstractValue.known(amount.toString(), invocation.site()))));
   }
 
   private static Optional<AbstractValue> conversion(Invocation invocation) {
@@ -136,11 +135,9 @@ final class NumberSemantics implements LibrarySemantics {
     // A negative duration is rounded down, and a negative amount of a unit toward zero.
     return nanoseconds
         .filter(amount -> amount.signum() >= 0)
-        .map(
-            amount ->
-                Scalars.ofType(
-                    AbstractValue.known(amount.divide(perUnit).toString(), invocation.site()),
-                    "long"));
+        .map(amount ->
+            Scalars.ofType(
+                AbstractValue.known(amount.divide(perUnit).toString(), invocation.site()), "long"));
   }
 
   private static Optional<BigInteger> nanoseconds(
@@ -149,10 +146,8 @@ final class NumberSemantics implements LibrarySemantics {
     return amount
         .flatMap(AbstractValue::text)
         .filter(Scalars::isNumber)
-        .flatMap(
-            text ->
-                perUnit.map(
-                    factor ->
-                        new BigDecimal(text).toBigInteger().multiply(BigInteger.valueOf(factor))));
+        .flatMap(text ->
+            perUnit.map(factor ->
+                new BigDecimal(text).toBigInteger().multiply(BigInteger.valueOf(factor))));
   }
 }

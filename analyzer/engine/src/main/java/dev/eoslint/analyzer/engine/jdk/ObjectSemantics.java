@@ -80,10 +80,9 @@ final class ObjectSemantics implements LibrarySemantics {
   private static Optional<AbstractValue> equality(Invocation call) {
     return Scalars.equal(call.argumentOrOpaque(0), call.argumentOrOpaque(1))
         .filter(same -> !same)
-        .or(
-            () ->
-                Constants.areSameOfEnum(
-                    call.argumentOrOpaque(0), call.argumentOrOpaque(1), call.state()))
+        .or(() ->
+            Constants.areSameOfEnum(
+                call.argumentOrOpaque(0), call.argumentOrOpaque(1), call.state()))
         .map(same -> AbstractValue.known(same.toString(), call.site()));
   }
 

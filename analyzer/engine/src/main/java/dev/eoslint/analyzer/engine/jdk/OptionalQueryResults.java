@@ -56,11 +56,10 @@ final class OptionalQueryResults implements LibrarySemantics {
         yield Optional.of(OptionalSemantics.content(optional));
       }
       case "orElseGet" ->
-          function.map(
-              supplier ->
-                  AbstractValue.join(
-                      OptionalSemantics.content(optional),
-                      branch(optional, false, supplier, invocation)));
+          function.map(supplier ->
+              AbstractValue.join(
+                  OptionalSemantics.content(optional),
+                  branch(optional, false, supplier, invocation)));
       case "ifPresent" -> function.map(action -> branch(optional, true, action, invocation));
       case "ifPresentOrElse" -> {
         function.ifPresent(action -> branch(optional, true, action, invocation));
@@ -68,10 +67,9 @@ final class OptionalQueryResults implements LibrarySemantics {
       }
       case "map" -> operator.map(mapper -> mapped(optional, mapper, invocation));
       case "filter" ->
-          operator.map(
-              test ->
-                  new Opaque(optional.type(), optional.sources())
-                      .withSources(branch(optional, true, test, invocation).sources()));
+          operator.map(test ->
+              new Opaque(optional.type(), optional.sources())
+                  .withSources(branch(optional, true, test, invocation).sources()));
       default -> Optional.empty();
     };
   }

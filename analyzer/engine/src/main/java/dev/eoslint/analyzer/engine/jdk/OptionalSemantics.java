@@ -58,24 +58,20 @@ public final class OptionalSemantics implements LibrarySemantics {
       case "orElseGet" ->
           invocation
               .argument(0)
-              .map(
-                  supplier ->
-                      ExternalValues.withDefault(
-                          content(value), run(supplier, List.of(), invocation)));
+              .map(supplier ->
+                  ExternalValues.withDefault(content(value), run(supplier, List.of(), invocation)));
       case "or" ->
           value.asValue() instanceof Value.External
               ? invocation
                   .argument(0)
-                  .map(
-                      supplier ->
-                          ExternalValues.withDefault(
-                              value, unwrapped(run(supplier, List.of(), invocation), invocation)))
+                  .map(supplier ->
+                      ExternalValues.withDefault(
+                          value, unwrapped(run(supplier, List.of(), invocation), invocation)))
               : invocation
                   .argument(0)
                   .filter(any -> isOptional(invocation) || isWrappedObject(invocation))
-                  .map(
-                      supplier ->
-                          AbstractValue.join(receiver, run(supplier, List.of(), invocation)));
+                  .map(supplier ->
+                      AbstractValue.join(receiver, run(supplier, List.of(), invocation)));
       case "orElseThrow" -> {
         invocation.argument(0).ifPresent(supplier -> run(supplier, List.of(), invocation));
         yield Optional.of(content(value));
@@ -94,14 +90,13 @@ public final class OptionalSemantics implements LibrarySemantics {
       case "ifPresent" ->
           invocation
               .argument(0)
-              .map(
-                  action ->
-                      invocation.run(
-                          action,
-                          List.of(content(value)),
-                          value instanceof AbstractValue.Reference || Scalars.hasText(value)
-                              ? Timing.IN_PLACE
-                              : Timing.MAYBE));
+              .map(action ->
+                  invocation.run(
+                      action,
+                      List.of(content(value)),
+                      value instanceof AbstractValue.Reference || Scalars.hasText(value)
+                          ? Timing.IN_PLACE
+                          : Timing.MAYBE));
       case "ifPresentOrElse" -> {
         invocation
             .argument(0)
@@ -220,13 +215,12 @@ public final class OptionalSemantics implements LibrarySemantics {
     return (ScalarType.of(value) == ScalarType.TEXT && !Scalars.constants(value).isEmpty())
         || state
             .object(value, HeapObject.class)
-            .filter(
-                object ->
-                    object instanceof Instance instance
-                        ? Stream.of("get", "isEmpty", "isPresent")
-                                .anyMatch(method -> !instance.type().methods(method, 0).isEmpty())
-                            || (instance.type().lineage().size() > 1 && hasLibraryParent(instance))
-                        : !(object instanceof LibraryObject))
+            .filter(object ->
+                object instanceof Instance instance
+                    ? Stream.of("get", "isEmpty", "isPresent")
+                            .anyMatch(method -> !instance.type().methods(method, 0).isEmpty())
+                        || (instance.type().lineage().size() > 1 && hasLibraryParent(instance))
+                    : !(object instanceof LibraryObject))
             .isPresent();
   }
 

@@ -79,26 +79,24 @@ final class ProjectStreams implements LibrarySemantics {
     return type.methods(name, count).stream()
         .filter(method -> method.declaration().body().isPresent() && call.state().isReachable())
         .findFirst()
-        .map(
-            method ->
-                call.engine()
-                    .invoke(
-                        method,
-                        call.argumentOrOpaque(0),
-                        Collections.nCopies(count, AbstractValue.opaque()),
-                        call.state(),
-                        call.frame(),
-                        call.site()))
+        .map(method ->
+            call.engine()
+                .invoke(
+                    method,
+                    call.argumentOrOpaque(0),
+                    Collections.nCopies(count, AbstractValue.opaque()),
+                    call.state(),
+                    call.frame(),
+                    call.site()))
         .orElseGet(AbstractValue::opaque);
   }
 
   private static List<JavaType> elementTypes(TypeSymbol type) {
     return type.lineage().stream()
-        .flatMap(
-            declaring ->
-                declaring.superTypes().stream()
-                    .filter(parent -> SOURCES.contains(parent.name()))
-                    .map(parent -> TypeArguments.seenFrom(type, declaring, parent)))
+        .flatMap(declaring ->
+            declaring.superTypes().stream()
+                .filter(parent -> SOURCES.contains(parent.name()))
+                .map(parent -> TypeArguments.seenFrom(type, declaring, parent)))
         .findFirst()
         .map(JavaType::arguments)
         .orElseGet(List::of);

@@ -86,10 +86,8 @@ record PropertiesLoading(ResourceFiles resources) implements LibrarySemantics {
     String scheme = FileHandles.isOnClassPath(source, call) ? ResourceFiles.CLASS_PATH : "";
     return FileHandles.nameOf(source, call)
         .flatMap(AbstractValue::text)
-        .flatMap(
-            name ->
-                resources.properties(
-                    name.contains(":") ? name : scheme + name, call.site().file()));
+        .flatMap(name ->
+            resources.properties(name.contains(":") ? name : scheme + name, call.site().file()));
   }
 
   private Optional<ConfigMap> resource(UnaryOperator<String> fileName, Invocation call) {

@@ -42,10 +42,9 @@ final class StreamFilters {
     return invocation
         .argument(0)
         .filter(test -> invocation.calls(PREDICATE, "not"))
-        .flatMap(
-            test ->
-                ComposedFunctions.compose(
-                    test, "negate", List.of(), invocation.site(), invocation.state()));
+        .flatMap(test ->
+            ComposedFunctions.compose(
+                test, "negate", List.of(), invocation.site(), invocation.state()));
   }
 
   private static AbstractValue test(AbstractValue element, Frame round, Invocation filter) {
@@ -92,10 +91,9 @@ final class StreamFilters {
         element.selection().tested(true, !passes.sources().isEmpty() || capturesRecord(filter));
     return state
         .object(stream, Sequence.class)
-        .<AbstractValue>map(
-            known ->
-                state.reference(
-                    new Sequence(List.of(element.selected(selection)), false, known.elementType())))
+        .<AbstractValue>map(known ->
+            state.reference(
+                new Sequence(List.of(element.selected(selection)), false, known.elementType())))
         .orElseGet(() -> stream.selected(selection));
   }
 
@@ -130,10 +128,8 @@ final class StreamFilters {
             : filter
                 .engine()
                 .narrowed(element, filter.argumentOrOpaque(0), mayPass, state, round)
-                .map(
-                    beans ->
-                        state.reference(
-                            new Sequence(List.of(beans), false, element.typeIfOpaque())));
+                .map(beans ->
+                    state.reference(new Sequence(List.of(beans), false, element.typeIfOpaque())));
     return left.filter(any -> answers.stream().allMatch(AbstractValue::isDecided))
         .orElseGet(() -> tested(left.orElse(stream), answer, filter));
   }

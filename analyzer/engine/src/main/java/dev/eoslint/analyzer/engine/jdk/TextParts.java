@@ -59,18 +59,16 @@ final class TextParts implements LibrarySemantics {
           pattern(text, given)
               .filter(any -> !given.get(1).contains("$") && !given.get(1).contains("\\"))
               .map(regex -> regex.matcher(text))
-              .map(
-                  found ->
-                      call.method().equals("replaceAll")
-                          ? found.replaceAll(given.get(1))
-                          : found.replaceFirst(given.get(1)))
+              .map(found ->
+                  call.method().equals("replaceAll")
+                      ? found.replaceAll(given.get(1))
+                      : found.replaceFirst(given.get(1)))
               .map(changed -> part(receiver, changed));
       case "split/1", "split/2" ->
           pattern(text, given)
-              .flatMap(
-                  regex ->
-                      (given.size() == 1 ? Optional.of(0) : index(given.get(1)))
-                          .map(limit -> regex.split(text, limit)))
+              .flatMap(regex ->
+                  (given.size() == 1 ? Optional.of(0) : index(given.get(1)))
+                      .map(limit -> regex.split(text, limit)))
               .map(parts -> Stream.of(parts).map(part -> part(receiver, part)).toList())
               .map(parts -> call.state().reference(Sequence.array(parts)));
       default -> Optional.empty();
@@ -80,10 +78,9 @@ final class TextParts implements LibrarySemantics {
   private static Optional<String> substring(String text, List<String> given) {
     Optional<Integer> end = given.size() == 1 ? Optional.of(text.length()) : index(given.get(1));
     return index(given.get(0))
-        .flatMap(
-            from ->
-                end.filter(to -> 0 <= from && from <= to && to <= text.length())
-                    .map(to -> text.substring(from, to)));
+        .flatMap(from ->
+            end.filter(to -> 0 <= from && from <= to && to <= text.length())
+                .map(to -> text.substring(from, to)));
   }
 
   private static Optional<Integer> index(String number) {

@@ -114,12 +114,11 @@ final class TextSemantics implements LibrarySemantics {
         int first = startsWithLocale(invocation) ? 1 : 0;
         yield invocation
             .argument(first)
-            .map(
-                pattern ->
-                    format(
-                        pattern,
-                        invocation.arguments().subList(first + 1, invocation.arguments().size()),
-                        invocation));
+            .map(pattern ->
+                format(
+                    pattern,
+                    invocation.arguments().subList(first + 1, invocation.arguments().size()),
+                    invocation));
       }
       case "join" -> joined(invocation);
       default -> Optional.empty();
@@ -129,12 +128,11 @@ final class TextSemantics implements LibrarySemantics {
   private static boolean startsWithLocale(Invocation invocation) {
     return invocation
         .argument(0)
-        .filter(
-            first ->
-                (first instanceof AbstractValue.Opaque opaque
-                        && opaque.type().filter(type -> type.is(LOCALE)).isPresent())
-                    || (Value.isUnseenConstant(first.asValue())
-                        && first.asValue().display().startsWith("${Locale.")))
+        .filter(first ->
+            (first instanceof AbstractValue.Opaque opaque
+                    && opaque.type().filter(type -> type.is(LOCALE)).isPresent())
+                || (Value.isUnseenConstant(first.asValue())
+                    && first.asValue().display().startsWith("${Locale.")))
         .isPresent();
   }
 
@@ -237,14 +235,13 @@ final class TextSemantics implements LibrarySemantics {
     return template
         .text()
         .filter(whole -> !mark.isEmpty())
-        .map(
-            whole ->
-                Scalars.concatenation(
-                    Stream.of(whole.split(Pattern.quote(mark), -1))
-                        .<AbstractValue>flatMap(
-                            part -> Stream.of(value, Scalars.textOf(Scalars.part(template, part))))
-                        .skip(1)
-                        .toList()));
+        .map(whole ->
+            Scalars.concatenation(
+                Stream.of(whole.split(Pattern.quote(mark), -1))
+                    .<AbstractValue>flatMap(
+                        part -> Stream.of(value, Scalars.textOf(Scalars.part(template, part))))
+                    .skip(1)
+                    .toList()));
   }
 
   private static Optional<AbstractValue> compared(Scalar text, Invocation invocation) {

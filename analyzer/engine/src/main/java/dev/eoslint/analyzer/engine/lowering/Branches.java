@@ -38,11 +38,10 @@ record Branches(Session session) {
         .recording
         .decided(written.site(), scope.path())
         .filter(outcome -> !varies(lowered))
-        .<Op>map(
-            outcome ->
-                isPure(lowered)
-                    ? new Op.Constant(outcome)
-                    : new Op.Block(List.of(lowered, new Op.Constant(outcome))))
+        .<Op>map(outcome ->
+            isPure(lowered)
+                ? new Op.Constant(outcome)
+                : new Op.Block(List.of(lowered, new Op.Constant(outcome))))
         .orElse(lowered);
   }
 

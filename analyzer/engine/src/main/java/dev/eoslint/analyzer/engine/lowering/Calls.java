@@ -83,11 +83,10 @@ record Calls(Session session) {
     List<Expression> values = field.map(FixedSuppliers::valuesOf).orElseGet(List::of);
     return !values.isEmpty()
         && values.stream()
-            .allMatch(
-                value ->
-                    value instanceof Expression.Creation creation
-                        && creation.body().isEmpty()
-                        && isOfLibrary(field.orElseThrow().owner().resolve(creation.type())));
+            .allMatch(value ->
+                value instanceof Expression.Creation creation
+                    && creation.body().isEmpty()
+                    && isOfLibrary(field.orElseThrow().owner().resolve(creation.type())));
   }
 
   private static Optional<FieldSymbol> fieldOf(Expression code, Scope scope) {
@@ -186,11 +185,10 @@ record Calls(Session session) {
             .map(run -> session.marks.within(site, run.added()))
             .filter(found -> !found.isEmpty())
             .findFirst()
-            .orElseGet(
-                () ->
-                    session.marks.within(site, List.of()).stream()
-                        .filter(AroundAdvice.Fallback.class::isInstance)
-                        .toList());
+            .orElseGet(() ->
+                session.marks.within(site, List.of()).stream()
+                    .filter(AroundAdvice.Fallback.class::isInstance)
+                    .toList());
     return new Op.Call(
         site,
         written.type(),
@@ -205,10 +203,8 @@ record Calls(Session session) {
 
   private static boolean isWrittenIn(Op.Call call, Recording.Root code) {
     return call.arguments().stream()
-        .anyMatch(
-            each ->
-                each instanceof Op.Function function
-                    && function.routine().site().equals(code.site()));
+        .anyMatch(each ->
+            each instanceof Op.Function function && function.routine().site().equals(code.site()));
   }
 
   /** Facts are known under the path of the visit, which may only be close to that of the code. */

@@ -84,14 +84,10 @@ final class CheckedFailures {
   private Optional<Op> rejection(Statement.If choice, MethodSymbol in, Scope scope) {
     Optional<Expression> thrown =
         Stream.concat(Stream.of(choice.whenTrue()), choice.whenFalse().stream())
-            .flatMap(
-                arm ->
-                    arm instanceof Statement.Block block
-                        ? block.statements().stream()
-                        : Stream.of(arm))
-            .flatMap(
-                each ->
-                    each instanceof Statement.Throw it ? Stream.of(it.exception()) : Stream.empty())
+            .flatMap(arm ->
+                arm instanceof Statement.Block block ? block.statements().stream() : Stream.of(arm))
+            .flatMap(each ->
+                each instanceof Statement.Throw it ? Stream.of(it.exception()) : Stream.empty())
             .findFirst();
     Optional<Checked> exception = thrown.flatMap(code -> CheckedExceptions.of(code, in));
     if (exception.isEmpty()) {
@@ -120,9 +116,8 @@ final class CheckedFailures {
     }
     return CheckedExceptions.declaredBy(in).stream()
         .findFirst()
-        .map(
-            declared ->
-                new Step.Throws(declared.lineage(), isOnlySourceOf(declared, code, in, scope)));
+        .map(declared ->
+            new Step.Throws(declared.lineage(), isOnlySourceOf(declared, code, in, scope)));
   }
 
   /** Returns whether a call on a functional interface only runs methods that were followed. */
@@ -207,11 +202,10 @@ final class CheckedFailures {
     return isFunction
         && outer.site().contains(code.site())
         && all.stream()
-            .noneMatch(
-                each ->
-                    each instanceof Expression.Call call
-                        && call.name().equals("orElseThrow")
-                        && call.arguments().contains(outer));
+            .noneMatch(each ->
+                each instanceof Expression.Call call
+                    && call.name().equals("orElseThrow")
+                    && call.arguments().contains(outer));
   }
 
   private static Stream<Expression> partsOf(Expression code) {

@@ -65,10 +65,9 @@ final class Constructors {
   Op of(JavaType type, Site site, List<Op> arguments, Scope scope) {
     return type.symbol()
         .map(symbol -> object(symbol, site, arguments, scope))
-        .orElseGet(
-            () ->
-                session.calls.library(
-                    OpTrees.call(site, type.name(), Method.CONSTRUCTOR, null, arguments), scope));
+        .orElseGet(() ->
+            session.calls.library(
+                OpTrees.call(site, type.name(), Method.CONSTRUCTOR, null, arguments), scope));
   }
 
   private Op object(TypeSymbol type, Site site, List<Op> arguments, Scope scope) {

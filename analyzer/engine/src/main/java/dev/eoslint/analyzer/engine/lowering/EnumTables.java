@@ -35,10 +35,9 @@ record EnumTables(Session session) {
                 .flatMap(this::contentOf)
             : call.scope().flatMap(written -> table(written, scope));
     return content
-        .<Op>map(
-            known ->
-                OpTrees.call(
-                    call.site(), LibraryTypes.ENUM_TABLE, "of", null, List.of(receiver, known)))
+        .<Op>map(known ->
+            OpTrees.call(
+                call.site(), LibraryTypes.ENUM_TABLE, "of", null, List.of(receiver, known)))
         .orElse(receiver);
   }
 
@@ -82,12 +81,8 @@ record EnumTables(Session session) {
         .filter(any -> constructors.size() == 1)
         .flatMap(use -> use.value().flatMap(Expression::simpleName).stream())
         .findFirst()
-        .map(
-            name ->
-                constructors.get(0).parameters().stream()
-                    .map(Variable::name)
-                    .toList()
-                    .indexOf(name))
+        .map(name ->
+            constructors.get(0).parameters().stream().map(Variable::name).toList().indexOf(name))
         .orElse(-1);
   }
 
@@ -96,10 +91,8 @@ record EnumTables(Session session) {
         .declaration()
         .initialiser()
         .flatMap(value -> table(value, Scope.of(field.owner(), List.of())))
-        .filter(
-            any ->
-                FieldUses.of(field).stream()
-                    .noneMatch(use -> LibraryMethod.CHANGES.has(use.action())));
+        .filter(any ->
+            FieldUses.of(field).stream().noneMatch(use -> LibraryMethod.CHANGES.has(use.action())));
   }
 
   private Optional<Op> table(Expression written, Scope scope) {
@@ -114,14 +107,13 @@ record EnumTables(Session session) {
     return call.scope()
         .flatMap(Expression::lastName)
         .filter(type -> TYPES.contains(type) && parts.size() == given.size())
-        .map(
-            type ->
-                OpTrees.call(
-                    call.site(),
-                    type.equals("Map") ? "java.util.Map" : "java.util.List",
-                    "of",
-                    null,
-                    parts));
+        .map(type ->
+            OpTrees.call(
+                call.site(),
+                type.equals("Map") ? "java.util.Map" : "java.util.List",
+                "of",
+                null,
+                parts));
   }
 
   private Optional<Op> part(Expression written, Scope scope) {

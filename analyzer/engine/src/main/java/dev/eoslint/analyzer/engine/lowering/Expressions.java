@@ -50,10 +50,9 @@ record Expressions(Session session) {
         || summary.mutates
         || summary.writesField
         || OpTrees.within(operand).stream()
-            .anyMatch(
-                op ->
-                    op instanceof Op.Assign
-                        || (op instanceof Op.Call call && LibraryHints.mayAdvance(call)));
+            .anyMatch(op ->
+                op instanceof Op.Assign
+                    || (op instanceof Op.Call call && LibraryHints.mayAdvance(call)));
   }
 
   Op lower(Expression expression, Scope scope) {
@@ -199,11 +198,9 @@ record Expressions(Session session) {
         ? session
             .marks
             .stepAt(written.site(), scope.path())
-            .map(
-                write ->
-                    OpTrees.block(
-                        List.of(
-                            assignment, OpTrees.flush(site, field.slot().owner(), entity, write))))
+            .map(write ->
+                OpTrees.block(
+                    List.of(assignment, OpTrees.flush(site, field.slot().owner(), entity, write))))
             .orElse(assignment)
         : assignment;
   }

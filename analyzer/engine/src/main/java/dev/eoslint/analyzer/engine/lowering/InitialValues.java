@@ -122,9 +122,8 @@ record InitialValues(Session session) {
         ? session
             .names
             .typeMeant(reference.scope(), Scope.of(field.owner(), List.of()))
-            .filter(
-                type ->
-                    LibraryTypes.isCollection(type.name()) || LibraryTypes.isAtomic(type.name()))
+            .filter(type ->
+                LibraryTypes.isCollection(type.name()) || LibraryTypes.isAtomic(type.name()))
             .map(type -> creation(field, type.name(), List.of()))
         : Optional.empty();
   }

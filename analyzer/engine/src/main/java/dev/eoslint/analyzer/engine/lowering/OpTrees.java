@@ -86,11 +86,10 @@ final class OpTrees {
 
   static Stream<Routine> recoveries(List<AroundAdvice> advice) {
     return advice.stream()
-        .flatMap(
-            each ->
-                each instanceof AroundAdvice.Retry retry
-                    ? retry.recoveries().stream().map(AroundAdvice.Recovery::routine)
-                    : Stream.empty());
+        .flatMap(each ->
+            each instanceof AroundAdvice.Retry retry
+                ? retry.recoveries().stream().map(AroundAdvice.Recovery::routine)
+                : Stream.empty());
   }
 
   /** Returns a node and all nodes inside of it, without the bodies of routines. */

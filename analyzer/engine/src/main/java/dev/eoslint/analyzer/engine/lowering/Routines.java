@@ -67,10 +67,9 @@ final class Routines {
     Routine outer = running.put(method, routine);
     List<AroundAdvice> advice =
         frame
-            .map(
-                ranIn ->
-                    session.marks.around(
-                        method, ranIn, recovery -> method(recovery, path, Optional.empty())))
+            .map(ranIn ->
+                session.marks.around(
+                    method, ranIn, recovery -> method(recovery, path, Optional.empty())))
             .orElseGet(List::of);
     Op body =
         session.checked.inMethod(

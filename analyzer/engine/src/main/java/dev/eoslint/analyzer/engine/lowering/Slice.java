@@ -58,12 +58,10 @@ final class Slice {
     this.summaries = summaries;
     this.memory = memory;
     this.nodes = nodes;
-    nodes.forEach(
-        (caller, own) ->
-            OpTrees.callees(caller, own)
-                .forEach(
-                    callee ->
-                        callers.computeIfAbsent(callee, none -> new ArrayList<>()).add(caller)));
+    nodes.forEach((caller, own) ->
+        OpTrees.callees(caller, own)
+            .forEach(
+                callee -> callers.computeIfAbsent(callee, none -> new ArrayList<>()).add(caller)));
     this.steps = nodes.values().stream().flatMap(List::stream).flatMap(OpTrees::stepOf).toList();
     for (Step step : steps) {
       if (step.isWork() && step.action() instanceof Step.Access access) {
@@ -212,15 +210,14 @@ final class Slice {
       Map<Object, Op> inside = new LinkedHashMap<>();
       addFailures(attempt.body(), searched, inside);
       Site handler = attempt.handlers().get(0).site();
-      inside.forEach(
-          (way, failing) -> {
-            if (parsers.contains(handler.file())) {
-              found.putIfAbsent(way, failing);
-            } else {
-              found.putIfAbsent(
-                  List.of(handler, way), new Op.Try(failing, attempt.handlers(), Op.NOTHING));
-            }
-          });
+      inside.forEach((way, failing) -> {
+        if (parsers.contains(handler.file())) {
+          found.putIfAbsent(way, failing);
+        } else {
+          found.putIfAbsent(
+              List.of(handler, way), new Op.Try(failing, attempt.handlers(), Op.NOTHING));
+        }
+      });
       addFailures(attempt.cleanup(), searched, found);
       return;
     }
@@ -232,20 +229,19 @@ final class Slice {
       }
     }
     OpTrees.stepOf(op)
-        .forEach(
-            step ->
-                found.putIfAbsent(
-                    step.action() instanceof Step.Access access ? access.failures() : step.action(),
-                    new Op.Call(
-                        step.site(),
-                        "",
-                        "",
-                        null,
-                        List.of(OPERANDS),
-                        step,
-                        List.of(),
-                        false,
-                        List.of())));
+        .forEach(step ->
+            found.putIfAbsent(
+                step.action() instanceof Step.Access access ? access.failures() : step.action(),
+                new Op.Call(
+                    step.site(),
+                    "",
+                    "",
+                    null,
+                    List.of(OPERANDS),
+                    step,
+                    List.of(),
+                    false,
+                    List.of())));
     exceptionMadeBy(op)
         .filter(type -> searched)
         .ifPresent(type -> found.putIfAbsent(type, perhapsThrow(type, op)));

@@ -102,14 +102,13 @@ record Statements(Session session) {
       Op target = new Op.Local(variable.name());
       variable
           .initialiser()
-          .ifPresent(
-              first ->
-                  parts.add(
-                      new Op.Assign(
-                          variable.site(),
-                          target,
-                          Expressions.converted(value(first, scope), variable.type()),
-                          false)));
+          .ifPresent(first ->
+              parts.add(
+                  new Op.Assign(
+                      variable.site(),
+                      target,
+                      Expressions.converted(value(first, scope), variable.type()),
+                      false)));
     }
     return OpTrees.block(parts);
   }

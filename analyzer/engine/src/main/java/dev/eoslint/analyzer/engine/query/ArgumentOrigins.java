@@ -65,9 +65,8 @@ public record ArgumentOrigins(Frame frame) {
     return call.arguments().isEmpty()
         && !Guess.VALUE_WRAPPER.matches(call.name())
         && call.scope()
-            .filter(
-                object ->
-                    !(object instanceof Expression.Call || object instanceof Expression.Binary))
+            .filter(object ->
+                !(object instanceof Expression.Call || object instanceof Expression.Binary))
             .filter(object -> !isScalar(code.part(object)))
             .isPresent();
   }
@@ -75,15 +74,13 @@ public record ArgumentOrigins(Frame frame) {
   /** Returns the parts of {@code value}, and the code that has made or filled its variables. */
   public List<TypedExpression> inputsOf(TypedExpression value) {
     return of(value).stream()
-        .flatMap(
-            whole ->
-                closure(
-                    whole,
-                    code ->
-                        Stream.concat(
-                            Syntax.partsOf(code.expression()).stream().map(code::part),
-                            valuesOf(code)))
-                    .stream())
+        .flatMap(whole ->
+            closure(
+                whole,
+                code ->
+                    Stream.concat(
+                        Syntax.partsOf(code.expression()).stream().map(code::part), valuesOf(code)))
+                .stream())
         .flatMap(code -> Stream.concat(Stream.of(code), callsBefore(code)))
         .toList();
   }
@@ -132,16 +129,13 @@ public record ArgumentOrigins(Frame frame) {
   private static Stream<TypedExpression> valuesOf(TypedExpression code) {
     return code.local()
         .map(local -> StepBack.toValues(local).stream().filter(value -> precedes(value, code)))
-        .orElseGet(
-            () ->
-                code.ownField().stream()
-                    .flatMap(
-                        field ->
-                            before(code, Expression.Assignment.class)
-                                .filter(
-                                    assignment ->
-                                        code.part(assignment.target()).names(field.declaration()))
-                                .map(assignment -> code.part(assignment.value()))));
+        .orElseGet(() ->
+            code.ownField().stream()
+                .flatMap(field ->
+                    before(code, Expression.Assignment.class)
+                        .filter(
+                            assignment -> code.part(assignment.target()).names(field.declaration()))
+                        .map(assignment -> code.part(assignment.value()))));
   }
 
   private static boolean precedes(TypedExpression one, TypedExpression other) {
@@ -151,16 +145,14 @@ public record ArgumentOrigins(Frame frame) {
   /** Returns the earlier calls on a local variable, which may be its setters. */
   private static Stream<TypedExpression> callsBefore(TypedExpression code) {
     return code.local().stream()
-        .flatMap(
-            local ->
-                before(code, Expression.Call.class)
-                    .filter(
-                        call ->
-                            call.scope()
-                                .map(code::part)
-                                .map(it -> supplierOf(it).orElse(it))
-                                .filter(it -> it.names(local.declaration()))
-                                .isPresent()))
+        .flatMap(local ->
+            before(code, Expression.Call.class)
+                .filter(call ->
+                    call.scope()
+                        .map(code::part)
+                        .map(it -> supplierOf(it).orElse(it))
+                        .filter(it -> it.names(local.declaration()))
+                        .isPresent()))
         .map(code::part);
   }
 
@@ -184,21 +176,19 @@ public record ArgumentOrigins(Frame frame) {
   boolean isLeftOut(LocalSymbol parameter) {
     return callsOf(parameter)
         .reduce((outer, inner) -> inner)
-        .filter(
-            call ->
-                call.expression() instanceof Expression.Call
-                    && call.expression().arguments().size() == parameter.index())
+        .filter(call ->
+            call.expression() instanceof Expression.Call
+                && call.expression().arguments().size() == parameter.index())
         .isPresent();
   }
 
   /** Returns the running calls of the method of a parameter, outermost first. */
   private Stream<TypedExpression> callsOf(LocalSymbol parameter) {
     return parameter.parameterOf().stream()
-        .flatMap(
-            method ->
-                frame.path().stream()
-                    .filter(method::isCalleeOf)
-                    .flatMap(step -> at(step.site()).stream()));
+        .flatMap(method ->
+            frame.path().stream()
+                .filter(method::isCalleeOf)
+                .flatMap(step -> at(step.site()).stream()));
   }
 
   /** Returns the methods that a call means, if it is made on its own class, a type or a field. */
@@ -217,11 +207,10 @@ public record ArgumentOrigins(Frame frame) {
     return Stream.concat(
             supplierOf(code).orElse(code).local().map(local -> local.declaration().type()).stream(),
             helpersOf(code).map(helper -> helper.declaration().returnType()))
-        .map(
-            type ->
-                type.simpleName().equals("Supplier") && !type.arguments().isEmpty()
-                    ? type.arguments().get(0)
-                    : type)
+        .map(type ->
+            type.simpleName().equals("Supplier") && !type.arguments().isEmpty()
+                ? type.arguments().get(0)
+                : type)
         .anyMatch(type -> ScalarType.of(type.simpleName()) != ScalarType.UNSTATED);
   }
 }

@@ -49,12 +49,11 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
     }
     List<Optional<ArgumentSlice>> slices =
         argumentsIn(files, callee, index)
-            .map(
-                argument ->
-                    argument
-                        .method()
-                        .filter(caller -> !caller.declaration().isGenerated())
-                        .flatMap(caller -> in(caller, argument.expression())))
+            .map(argument ->
+                argument
+                    .method()
+                    .filter(caller -> !caller.declaration().isGenerated())
+                    .flatMap(caller -> in(caller, argument.expression())))
             .toList();
     return slices.contains(Optional.empty())
         ? List.of()
@@ -80,19 +79,16 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
     return callee
         .owner()
         .declaredMethods(each -> each.name().equals(callee.declaration().name()))
-        .flatMap(
-            overload -> {
-              int position =
-                  overload.declaration().parameters().stream()
-                      .map(Variable::name)
-                      .toList()
-                      .indexOf(parameter);
-              return position < 0
-                  ? Stream.empty()
-                  : overload
-                      .callsIn(files)
-                      .flatMap(call -> call.arguments().skip(position).limit(1));
-            });
+        .flatMap(overload -> {
+          int position =
+              overload.declaration().parameters().stream()
+                  .map(Variable::name)
+                  .toList()
+                  .indexOf(parameter);
+          return position < 0
+              ? Stream.empty()
+              : overload.callsIn(files).flatMap(call -> call.arguments().skip(position).limit(1));
+        });
   }
 
   private static Optional<ArgumentSlice> in(MethodSymbol caller, Expression argument) {
@@ -106,10 +102,9 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
     }
     Set<VariableSymbol> needed = variablesIn(Syntax.partsOf(argument).stream(), caller);
     caller.locals().stream()
-        .filter(
-            local ->
-                local.declaration().site().compareTo(argument.site()) < 0
-                    && isAlias(local, given, caller))
+        .filter(local ->
+            local.declaration().site().compareTo(argument.site()) < 0
+                && isAlias(local, given, caller))
         .forEach(needed::add);
     Deque<Statement> slice = new ArrayDeque<>();
     for (Statement statement : before(argument.site(), body)) {
@@ -200,12 +195,11 @@ public record ArgumentSlice(MethodSymbol caller, List<Statement> statements, Exp
   private static boolean isAlias(LocalSymbol local, Set<VariableSymbol> maps, MethodSymbol in) {
     Stream<Expression> held =
         local.declaration().initialiser().stream()
-            .flatMap(
-                value ->
-                    value instanceof Expression.Creation made
-                            && !made.type().simpleName().startsWith("Kafka")
-                        ? made.arguments().stream()
-                        : Stream.of(value));
+            .flatMap(value ->
+                value instanceof Expression.Creation made
+                        && !made.type().simpleName().startsWith("Kafka")
+                    ? made.arguments().stream()
+                    : Stream.of(value));
     return !Collections.disjoint(maps, variablesIn(held, in));
   }
 

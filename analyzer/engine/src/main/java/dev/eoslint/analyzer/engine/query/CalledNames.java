@@ -54,12 +54,11 @@ public final class CalledNames {
   }
 
   private static TreeWalk walk(Set<String> names) {
-    return new TreeWalk(
-        expression -> {
-          expression.methodName().ifPresent(names::add);
-          if (expression instanceof Expression.Creation creation) {
-            names.add(ofCreation(creation.type().simpleName()));
-          }
-        });
+    return new TreeWalk(expression -> {
+      expression.methodName().ifPresent(names::add);
+      if (expression instanceof Expression.Creation creation) {
+        names.add(ofCreation(creation.type().simpleName()));
+      }
+    });
   }
 }

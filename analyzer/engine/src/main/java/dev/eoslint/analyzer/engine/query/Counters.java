@@ -35,11 +35,10 @@ final class Counters {
     List<Expression> repeated =
         variable.assignments().stream()
             .map(TypedExpression::expression)
-            .filter(
-                each ->
-                    loop.site().contains(each.site())
-                        && loop.initialisers().stream()
-                            .noneMatch(start -> start.site().contains(each.site())))
+            .filter(each ->
+                loop.site().contains(each.site())
+                    && loop.initialisers().stream()
+                        .noneMatch(start -> start.site().contains(each.site())))
             .toList();
     return areSteps(repeated, variable) && !searches(loop, variable);
   }
@@ -79,9 +78,8 @@ final class Counters {
             TreeWalk.find(Statement.If.class, loop.body()).map(Statement.If::condition),
             loop.condition().stream()
                 .flatMap(test -> Syntax.partsOf(test).stream())
-                .filter(
-                    part ->
-                        part instanceof Expression.Call || part instanceof Expression.ArrayAccess));
+                .filter(part ->
+                    part instanceof Expression.Call || part instanceof Expression.ArrayAccess));
     return asked.anyMatch(test -> variable.uses().anyMatch(use -> test.site().contains(use.site())))
         || isLeftEarly(loop);
   }
@@ -92,11 +90,10 @@ final class Counters {
     List<Site> inner =
         TreeWalk.find(Statement.Loop.class, loop.body()).map(Statement::site).toList();
     return TreeWalk.find(Statement.class, loop.body())
-        .filter(
-            each ->
-                each instanceof Statement.Return
-                    || (each instanceof Statement.Break
-                        && inner.stream().noneMatch(other -> other.contains(each.site()))))
+        .filter(each ->
+            each instanceof Statement.Return
+                || (each instanceof Statement.Break
+                    && inner.stream().noneMatch(other -> other.contains(each.site()))))
         .anyMatch(jump -> !inTask.test(jump.site()));
   }
 }

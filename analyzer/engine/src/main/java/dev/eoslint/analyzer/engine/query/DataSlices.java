@@ -52,11 +52,10 @@ public final class DataSlices {
   /** Returns all expressions of the classes. */
   public Stream<TypedExpression> all() {
     return types.stream()
-        .flatMap(
-            type ->
-                type.declaredMethods()
-                    .flatMap(method -> method.find(Expression.class))
-                    .map(each -> new TypedExpression(each, type)));
+        .flatMap(type ->
+            type.declaredMethods()
+                .flatMap(method -> method.find(Expression.class))
+                .map(each -> new TypedExpression(each, type)));
   }
 
   /** Returns the slice of {@code code}, which includes it. */

@@ -62,26 +62,21 @@ public record EmptyCollections(Frame frame) {
     } else if (code.expression() instanceof Expression.Creation made) {
       String type = code.in().resolve(made.type()).name();
       return Optional.of(Kind.MUTABLE)
-          .filter(
-              any ->
-                  made.body().isEmpty()
-                      && made.arguments().stream().allMatch(Expression.Literal.class::isInstance))
-          .filter(
-              any ->
-                  LibraryName.MODELED_COLLECTION_CLASS.matches(type)
-                      || LibraryName.MODELED_MAP_CLASS.matches(type));
+          .filter(any ->
+              made.body().isEmpty()
+                  && made.arguments().stream().allMatch(Expression.Literal.class::isInstance))
+          .filter(any ->
+              LibraryName.MODELED_COLLECTION_CLASS.matches(type)
+                  || LibraryName.MODELED_MAP_CLASS.matches(type));
     } else if (code.expression() instanceof Expression.Call call) {
       return ofCall(call, code, steps);
     } else if (code.expression() instanceof Expression.ArrayCreation array) {
       return Optional.of(Kind.IMMUTABLE)
-          .filter(
-              any ->
-                  array.elements().isEmpty()
-                      && array.dimensions().stream()
-                          .allMatch(
-                              length ->
-                                  length instanceof Expression.Literal zero
-                                      && zero.text().equals("0")));
+          .filter(any ->
+              array.elements().isEmpty()
+                  && array.dimensions().stream()
+                      .allMatch(length ->
+                          length instanceof Expression.Literal zero && zero.text().equals("0")));
     }
     return code.expression() instanceof Expression.Name name
         ? ofVariable(name, code, steps)
@@ -120,9 +115,8 @@ public record EmptyCollections(Frame frame) {
     }
     List<TypeSymbol.FieldSymbol> components = FieldChanges.instanceFields(type);
     return accessor.calleesOn(type).stream()
-        .filter(
-            getter ->
-                getter.declaration().isGenerated() && components.size() == made.arguments().size())
+        .filter(getter ->
+            getter.declaration().isGenerated() && components.size() == made.arguments().size())
         .flatMap(getter -> StepBack.toResults(getter).stream())
         .flatMap(result -> result.field().stream())
         .findFirst()
@@ -132,36 +126,32 @@ public record EmptyCollections(Frame frame) {
   private Optional<Kind> ofVariable(Expression.Name name, TypedExpression use, int steps) {
     if (use.local().isEmpty()) {
       return use.field()
-          .filter(
-              field ->
-                  field.declaration().isFinal()
-                      && field
-                          .declaration()
-                          .initialiser()
-                          .filter(
-                              value ->
-                                  value instanceof Expression.Call call
-                                      && isEmptyFactory(call, field.owner()))
-                          .isPresent())
+          .filter(field ->
+              field.declaration().isFinal()
+                  && field
+                      .declaration()
+                      .initialiser()
+                      .filter(value ->
+                          value instanceof Expression.Call call
+                              && isEmptyFactory(call, field.owner()))
+                      .isPresent())
           .map(any -> Kind.IMMUTABLE);
     }
     return unassigned(use)
         .filter(new ArgumentOrigins(frame)::isLeftOut)
         .map(any -> Kind.IMMUTABLE)
         .or(() -> onlyValueOf(use).flatMap(value -> kindOf(value, steps + 1)))
-        .filter(
-            kind ->
-                kind == Kind.IMMUTABLE
-                    || Syntax.declaredAround(name.site(), use.in())
-                        .filter(method -> isOnlyRead(use, method))
-                        .isPresent());
+        .filter(kind ->
+            kind == Kind.IMMUTABLE
+                || Syntax.declaredAround(name.site(), use.in())
+                    .filter(method -> isOnlyRead(use, method))
+                    .isPresent());
   }
 
   private Optional<TypedExpression> onlyValueOf(TypedExpression use) {
     return unassigned(use)
-        .flatMap(
-            variable ->
-                variable.initializer().or(() -> new ArgumentOrigins(frame).argumentFor(use)));
+        .flatMap(variable ->
+            variable.initializer().or(() -> new ArgumentOrigins(frame).argumentFor(use)));
   }
 
   /**
@@ -213,11 +203,8 @@ public record EmptyCollections(Frame frame) {
     }
     return call
         .scope()
-        .filter(
-            any ->
-                keepsEmpty(method)
-                    || LibraryMethod.FOR_EACH.has(method)
-                    || QUESTIONS.contains(method))
+        .filter(any ->
+            keepsEmpty(method) || LibraryMethod.FOR_EACH.has(method) || QUESTIONS.contains(method))
         .stream();
   }
 }

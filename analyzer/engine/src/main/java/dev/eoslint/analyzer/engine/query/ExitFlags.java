@@ -23,23 +23,17 @@ public final class ExitFlags {
   public static List<Assignment> of(Statement.Loop loop, MethodSymbol method) {
     Optional<Expression> negated =
         loop.condition()
-            .flatMap(
-                test ->
-                    test instanceof Expression.Unary not && not.operator().equals("!")
-                        ? Optional.of(not.operand())
-                        : Optional.empty());
+            .flatMap(test ->
+                test instanceof Expression.Unary not && not.operator().equals("!")
+                    ? Optional.of(not.operand())
+                    : Optional.empty());
     boolean goesOn = negated.isEmpty();
     LocalSymbol flag =
         negated
             .or(loop::condition)
             .flatMap(test -> method.part(test).local())
-            .filter(
-                local ->
-                    local
-                        .declaration()
-                        .initialiser()
-                        .filter(value -> is(value, goesOn))
-                        .isPresent())
+            .filter(local ->
+                local.declaration().initialiser().filter(value -> is(value, goesOn)).isPresent())
             .orElse(null);
     if (flag == null) {
       return List.of();
@@ -54,9 +48,8 @@ public final class ExitFlags {
     List<Assignment> ending =
         assignmentsTo(flag).stream().filter(each -> !sets(each, goesOn)).toList();
     return method.locals().stream()
-        .filter(
-            local ->
-                !ending.isEmpty() && !local.equals(flag) && neighbors.contains(local.declaration()))
+        .filter(local ->
+            !ending.isEmpty() && !local.equals(flag) && neighbors.contains(local.declaration()))
         .map(ExitFlags::assignmentsTo)
         .filter(all -> all.stream().allMatch(each -> sets(each, sets(all.get(0), true))))
         .filter(all -> ending.stream().allMatch(end -> isBeside(end, all, blocks)))
@@ -95,12 +88,11 @@ public final class ExitFlags {
 
   private static List<Assignment> assignmentsOf(Statement.Block block) {
     return block.statements().stream()
-        .flatMap(
-            statement ->
-                statement instanceof Statement.ExpressionStatement plain
-                        && plain.expression() instanceof Assignment assignment
-                    ? Stream.of(assignment)
-                    : Stream.empty())
+        .flatMap(statement ->
+            statement instanceof Statement.ExpressionStatement plain
+                    && plain.expression() instanceof Assignment assignment
+                ? Stream.of(assignment)
+                : Stream.empty())
         .toList();
   }
 }

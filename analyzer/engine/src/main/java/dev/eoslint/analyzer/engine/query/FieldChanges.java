@@ -105,10 +105,8 @@ public final class FieldChanges {
 
   boolean isChangedOnStartup(FieldSymbol field) {
     return instanceMethods(field.owner())
-        .anyMatch(
-            method ->
-                isStarting(method.declaration())
-                    && (assigns(method, field) || fills(method, field)));
+        .anyMatch(method ->
+            isStarting(method.declaration()) && (assigns(method, field) || fills(method, field)));
   }
 
   /**
@@ -135,15 +133,12 @@ public final class FieldChanges {
         ? Stream.empty()
         : method
             .find(Expression.class)
-            .filter(
-                code ->
-                    operands
-                        .apply(code)
-                        .anyMatch(
-                            operand ->
-                                (operand.variableName().isPresent()
-                                        || field.declaration().isStatic())
-                                    && method.part(operand).mayName(field)));
+            .filter(code ->
+                operands
+                    .apply(code)
+                    .anyMatch(operand ->
+                        (operand.variableName().isPresent() || field.declaration().isStatic())
+                            && method.part(operand).mayName(field)));
   }
 
   /** Returns the instance fields that {@code type} itself declares. */

@@ -95,10 +95,9 @@ public final class FieldWrites {
         field,
         asked ->
             assignments(asked)
-                .anyMatch(
-                    use ->
-                        !fillsNewObject(use.expression().assigned().orElseThrow(), use)
-                            && !isOnlyUsedToFill(use)));
+                .anyMatch(use ->
+                    !fillsNewObject(use.expression().assigned().orElseThrow(), use)
+                        && !isOnlyUsedToFill(use)));
   }
 
   /** Returns whether {@code field} may get another value after its first. */
@@ -118,15 +117,14 @@ public final class FieldWrites {
             .method()
             .filter(
                 method -> method.modifiers().contains("private") && method.annotations().isEmpty())
-            .filter(
-                helper ->
-                    find(
-                            assignment.in(),
-                            helper.name(),
-                            helper.modifiers(),
-                            call -> call.mayCall(new MethodSymbol(assignment.in(), helper)))
-                        .findAny()
-                        .isEmpty())
+            .filter(helper ->
+                find(
+                        assignment.in(),
+                        helper.name(),
+                        helper.modifiers(),
+                        call -> call.mayCall(new MethodSymbol(assignment.in(), helper)))
+                    .findAny()
+                    .isEmpty())
             .isPresent();
   }
 
@@ -136,12 +134,11 @@ public final class FieldWrites {
    */
   public List<Optional<Expression>> laterValues(FieldSymbol field) {
     return assignments(field)
-        .map(
-            use ->
-                use.expression() instanceof Expression.Assignment assignment
-                        && use.in().equals(field.owner())
-                    ? Optional.of(assignment.value())
-                    : Optional.<Expression>empty())
+        .map(use ->
+            use.expression() instanceof Expression.Assignment assignment
+                    && use.in().equals(field.owner())
+                ? Optional.of(assignment.value())
+                : Optional.<Expression>empty())
         .toList();
   }
 
@@ -173,13 +170,11 @@ public final class FieldWrites {
     List<FieldSymbol> set = LazyGetters.fieldsSetBy(getter);
     return set.contains(field)
         && set.stream()
-            .allMatch(
-                each ->
-                    each.declaration().annotations().isEmpty()
-                        && assignments(each)
-                            .allMatch(
-                                use ->
-                                    getter.declaration().site().contains(use.expression().site())));
+            .allMatch(each ->
+                each.declaration().annotations().isEmpty()
+                    && assignments(each)
+                        .allMatch(
+                            use -> getter.declaration().site().contains(use.expression().site())));
   }
 
   /**
@@ -188,12 +183,11 @@ public final class FieldWrites {
    */
   public boolean isMutated(FieldSymbol field) {
     return usesOf(field).stream()
-        .filter(
-            use ->
-                !isLazy(field)
-                    || use.method()
-                        .filter(method -> isOnlyWriter(new MethodSymbol(use.in(), method), field))
-                        .isEmpty())
+        .filter(use ->
+            !isLazy(field)
+                || use.method()
+                    .filter(method -> isOnlyWriter(new MethodSymbol(use.in(), method), field))
+                    .isEmpty())
         .anyMatch(use -> mutated(use.expression()).isPresent());
   }
 
@@ -203,18 +197,16 @@ public final class FieldWrites {
             .filter(any -> LibraryMethod.CHANGES.has(call.name()) || call.name().equals("append"))
         : expression
             .assigned()
-            .map(
-                target ->
-                    target instanceof Expression.ArrayAccess element ? element.array() : null);
+            .map(target ->
+                target instanceof Expression.ArrayAccess element ? element.array() : null);
   }
 
   private Stream<Use> assignments(FieldSymbol field) {
     return isFinal(field)
         ? Stream.empty()
         : usesOf(field).stream()
-            .filter(
-                use ->
-                    use.expression().assigned().isPresent() && mutated(use.expression()).isEmpty());
+            .filter(use ->
+                use.expression().assigned().isPresent() && mutated(use.expression()).isEmpty());
   }
 
   public static boolean isFinal(FieldSymbol field) {
@@ -268,9 +260,8 @@ public final class FieldWrites {
   private boolean constructs(Use use) {
     Expression target = use.expression().assigned().orElse(use.expression());
     return use.method()
-            .map(
-                method ->
-                    changes.isStarting(method) || (method.isConstructor() && isOwn(target, use)))
+            .map(method ->
+                changes.isStarting(method) || (method.isConstructor() && isOwn(target, use)))
             .orElse(true)
         && (!isInFunction(use.expression(), use.code()) || isOnlyInForEach(use));
   }
@@ -282,31 +273,26 @@ public final class FieldWrites {
         && TreeWalk.find(Expression.Call.class, use.code())
             .filter(loop -> loop.name().equals("forEach") && !isInFunction(loop, use.code()))
             .flatMap(loop -> loop.arguments().stream())
-            .anyMatch(
-                action ->
-                    action instanceof Expression.Lambda round
-                        && round.site().contains(part.site())
-                        && !isInFunction(part, round.body()));
+            .anyMatch(action ->
+                action instanceof Expression.Lambda round
+                    && round.site().contains(part.site())
+                    && !isInFunction(part, round.body()));
   }
 
   private static boolean isOwn(Expression part, Use use) {
     return part.variableName()
-        .map(
-            any ->
-                new TypedExpression(part, use.in())
-                    .field()
-                    .filter(
-                        field ->
-                            !field.declaration().isStatic()
-                                && use.in().lineage().contains(field.owner()))
-                    .isPresent())
-        .orElseGet(
-            () ->
-                CallStack.isOnSelf(part)
-                    || TreeParts.of(part).stream()
-                        .findFirst()
-                        .filter(holder -> isOwn(holder, use))
-                        .isPresent());
+        .map(any ->
+            new TypedExpression(part, use.in())
+                .field()
+                .filter(field ->
+                    !field.declaration().isStatic() && use.in().lineage().contains(field.owner()))
+                .isPresent())
+        .orElseGet(() ->
+            CallStack.isOnSelf(part)
+                || TreeParts.of(part).stream()
+                    .findFirst()
+                    .filter(holder -> isOwn(holder, use))
+                    .isPresent());
   }
 
   private static boolean isInFunction(Expression part, Statement code) {
@@ -316,23 +302,17 @@ public final class FieldWrites {
   private boolean isOnlyUsedToFill(Use assignment) {
     return assignment
         .method()
-        .filter(
-            method ->
-                method.name().startsWith("set")
-                    && method.annotations().isEmpty()
-                    && assignment
-                        .expression()
-                        .assigned()
-                        .flatMap(Expression::variableName)
-                        .isPresent())
-        .filter(
-            setter ->
-                find(
-                        assignment.in(),
-                        setter.name(),
-                        setter.modifiers(),
-                        call -> call.mayCall(new MethodSymbol(assignment.in(), setter)))
-                    .allMatch(call -> fillsNewObject(call.expression(), call)))
+        .filter(method ->
+            method.name().startsWith("set")
+                && method.annotations().isEmpty()
+                && assignment.expression().assigned().flatMap(Expression::variableName).isPresent())
+        .filter(setter ->
+            find(
+                    assignment.in(),
+                    setter.name(),
+                    setter.modifiers(),
+                    call -> call.mayCall(new MethodSymbol(assignment.in(), setter)))
+                .allMatch(call -> fillsNewObject(call.expression(), call)))
         .isPresent();
   }
 
@@ -349,17 +329,15 @@ public final class FieldWrites {
   public Optional<MethodSymbol> loaderOf(FieldSymbol field) {
     return field
         .owner()
-        .declaredMethods(
-            method ->
-                field.declaration().initialiser().isEmpty()
-                    && method.isStatic()
-                    && method.parameters().isEmpty()
-                    && method.returnType().name().equals("void")
-                    && FieldChanges.assigns(new MethodSymbol(field.owner(), method), field))
-        .filter(
-            loader ->
-                assignments(field)
-                    .allMatch(use -> loader.declaration().site().contains(use.expression().site())))
+        .declaredMethods(method ->
+            field.declaration().initialiser().isEmpty()
+                && method.isStatic()
+                && method.parameters().isEmpty()
+                && method.returnType().name().equals("void")
+                && FieldChanges.assigns(new MethodSymbol(field.owner(), method), field))
+        .filter(loader ->
+            assignments(field)
+                .allMatch(use -> loader.declaration().site().contains(use.expression().site())))
         .findFirst();
   }
 
@@ -371,16 +349,13 @@ public final class FieldWrites {
         receiverOf(member)
             .flatMap(holder -> new TypedExpression(holder, use.in()).local())
             .map(LocalSymbol::declaration)
-            .filter(
-                each ->
-                    each.initialiser().filter(Expression.Creation.class::isInstance).isPresent());
+            .filter(each ->
+                each.initialiser().filter(Expression.Creation.class::isInstance).isPresent());
     if (local.isEmpty()
         || isInFunction(member, use.code())
         || TreeWalk.find(Statement.Loop.class, use.code())
-            .anyMatch(
-                loop ->
-                    loop.site().contains(member.site())
-                        && !loop.site().contains(local.get().site()))) {
+            .anyMatch(loop ->
+                loop.site().contains(member.site()) && !loop.site().contains(local.get().site()))) {
       return false;
     }
     Set<Site> receivers =
@@ -389,10 +364,9 @@ public final class FieldWrites {
             .map(Expression::site)
             .collect(Collectors.toSet());
     return TreeWalk.find(Expression.Name.class, use.code())
-        .filter(
-            each ->
-                each.site().compareTo(member.site()) < 0
-                    && new TypedExpression(each, use.in()).names(local.get()))
+        .filter(each ->
+            each.site().compareTo(member.site()) < 0
+                && new TypedExpression(each, use.in()).names(local.get()))
         .allMatch(each -> receivers.contains(each.site()) && !isInFunction(each, use.code()));
   }
 

@@ -130,10 +130,9 @@ public final class FixedSuppliers {
     return value instanceof Expression.Literal
         || code.local().isPresent()
         || code.field()
-            .filter(
-                field ->
-                    FieldWrites.isFinal(field)
-                        && (value instanceof Expression.Name || field.declaration().isStatic()))
+            .filter(field ->
+                FieldWrites.isFinal(field)
+                    && (value instanceof Expression.Name || field.declaration().isStatic()))
             .isPresent();
   }
 

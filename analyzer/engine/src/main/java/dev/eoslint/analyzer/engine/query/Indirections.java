@@ -32,10 +32,9 @@ public final class Indirections {
   /** Returns the field that {@code code} reads, if it calls a plain or lazy getter of its class. */
   static Optional<TypedExpression> fieldOfGetter(Expression code, TypeSymbol in) {
     return helper(new TypedExpression(code, in))
-        .filter(
-            getter ->
-                code.arguments().isEmpty()
-                    && (isOneStatement(getter) || !LazyGetters.fieldsSetBy(getter).isEmpty()))
+        .filter(getter ->
+            code.arguments().isEmpty()
+                && (isOneStatement(getter) || !LazyGetters.fieldsSetBy(getter).isEmpty()))
         .flatMap(Indirections::result)
         .flatMap(Indirections::variableOf);
   }
@@ -49,10 +48,9 @@ public final class Indirections {
   /** Returns the variable of {@code supplier.get()}, if it is declared as a supplier. */
   static Optional<TypedExpression> declaredSupplierOf(TypedExpression code) {
     return supplierOf(code)
-        .filter(
-            name ->
-                name.variable().stream()
-                    .anyMatch(it -> it.declaration().type().simpleName().equals("Supplier")));
+        .filter(name ->
+            name.variable().stream()
+                .anyMatch(it -> it.declaration().type().simpleName().equals("Supplier")));
   }
 
   /**

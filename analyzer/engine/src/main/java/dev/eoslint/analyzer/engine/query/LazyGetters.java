@@ -71,10 +71,8 @@ public final class LazyGetters {
         field.owner().declaredMethods().filter(method -> method.mayUse(field)).toList();
     Optional<MethodSymbol> getter =
         users.stream()
-            .filter(
-                one ->
-                    users.stream()
-                        .allMatch(other -> other.equals(one) || reliesOn(other, one, field)))
+            .filter(one ->
+                users.stream().allMatch(other -> other.equals(one) || reliesOn(other, one, field)))
             .findFirst();
     if (getter.isEmpty()) {
       return Optional.empty();
@@ -107,20 +105,15 @@ public final class LazyGetters {
    */
   public static boolean isFirstValue(Expression.Assignment assignment, TypeSymbol in) {
     return Syntax.declaredAround(assignment.site(), in)
-        .filter(
-            method ->
-                fieldSetBy(method.part(assignment))
-                    .filter(fieldsSetBy(method)::contains)
-                    .isPresent())
-        .filter(
-            method ->
-                method
-                    .find(Statement.If.class)
-                    .anyMatch(
-                        test ->
-                            test.whenTrue().site().contains(assignment.site())
-                                ? asksForNull(test.condition(), "==")
-                                : asksForNull(test.condition(), "!=")))
+        .filter(method ->
+            fieldSetBy(method.part(assignment)).filter(fieldsSetBy(method)::contains).isPresent())
+        .filter(method ->
+            method
+                .find(Statement.If.class)
+                .anyMatch(test ->
+                    test.whenTrue().site().contains(assignment.site())
+                        ? asksForNull(test.condition(), "==")
+                        : asksForNull(test.condition(), "!=")))
         .isPresent();
   }
 
@@ -178,13 +171,12 @@ public final class LazyGetters {
   /** A write lies in a branch, or after {@code if (value != null) return value;}. */
   private static boolean isGuarded(Expression write, List<Statement.If> tests) {
     return tests.stream()
-        .anyMatch(
-            test ->
-                test.whenFalse().isEmpty()
-                    && (test.whenTrue().site().contains(write.site())
-                        || (test.site().compareTo(write.site()) < 0
-                            && TreeWalk.find(Statement.Return.class, test.whenTrue())
-                                .findAny()
-                                .isPresent())));
+        .anyMatch(test ->
+            test.whenFalse().isEmpty()
+                && (test.whenTrue().site().contains(write.site())
+                    || (test.site().compareTo(write.site()) < 0
+                        && TreeWalk.find(Statement.Return.class, test.whenTrue())
+                            .findAny()
+                            .isPresent())));
   }
 }

@@ -66,10 +66,8 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
             .filter(field -> isClient.test(field.type()))
             .toList();
     return FieldChanges.instanceMethods(type)
-        .map(
-            method ->
-                new Starter(
-                    method, changes.isStarting(method.declaration()), opened(method, clients)))
+        .map(method ->
+            new Starter(method, changes.isStarting(method.declaration()), opened(method, clients)))
         .filter(starter -> starter.runs(field -> true))
         // A method that opens a consumer and goes on to read it in a loop is an entry point
         // instead.
@@ -82,9 +80,8 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
       return List.of();
     }
     return clients.stream()
-        .filter(
-            field ->
-                method.declaration().parameters().isEmpty() && FieldChanges.assigns(method, field))
+        .filter(field ->
+            method.declaration().parameters().isEmpty() && FieldChanges.assigns(method, field))
         .map(field -> field.declaration().name())
         .toList();
   }
@@ -94,20 +91,18 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
         type.declaration().methods().stream().filter(Method::isConstructor).toList();
     Optional<Method> marked =
         constructors.stream()
-            .filter(
-                each ->
-                    each.annotations().stream()
-                        .map(Annotation::simpleName)
-                        .anyMatch(injecting::contains))
+            .filter(each ->
+                each.annotations().stream()
+                    .map(Annotation::simpleName)
+                    .anyMatch(injecting::contains))
             .findFirst();
     return marked
         .or(() -> constructors.stream().filter(Lifecycle::computesArguments).findFirst())
-        .or(
-            () ->
-                constructors.stream()
-                    .max(
-                        Comparator.comparing((Method each) -> !each.modifiers().contains("private"))
-                            .thenComparingInt(each -> each.parameters().size())))
+        .or(() ->
+            constructors.stream()
+                .max(
+                    Comparator.comparing((Method each) -> !each.modifiers().contains("private"))
+                        .thenComparingInt(each -> each.parameters().size())))
         .map(method -> new MethodSymbol(type, method));
   }
 
@@ -116,14 +111,12 @@ public record Lifecycle(Optional<MethodSymbol> constructor, List<Starter> starte
     return constructor.modifiers().contains("public")
         && constructor.body().stream()
             .flatMap(body -> body.statements().stream().limit(1))
-            .anyMatch(
-                first ->
-                    first instanceof Statement.ConstructorCall call
-                        && !call.toSuper()
-                        && call.arguments().stream()
-                            .anyMatch(
-                                argument ->
-                                    argument instanceof Expression.Call
-                                        || argument instanceof Expression.Creation));
+            .anyMatch(first ->
+                first instanceof Statement.ConstructorCall call
+                    && !call.toSuper()
+                    && call.arguments().stream()
+                        .anyMatch(argument ->
+                            argument instanceof Expression.Call
+                                || argument instanceof Expression.Creation));
   }
 }

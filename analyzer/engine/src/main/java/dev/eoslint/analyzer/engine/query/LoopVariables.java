@@ -26,12 +26,11 @@ public final class LoopVariables {
 
   public LoopVariables(Statement.Loop loop, TypeSymbol in) {
     TreeWalk walk =
-        new TreeWalk(
-            code ->
-                new TypedExpression(code, in)
-                    .assigned()
-                    .flatMap(TypedExpression::local)
-                    .ifPresent(changed::add));
+        new TreeWalk(code ->
+            new TypedExpression(code, in)
+                .assigned()
+                .flatMap(TypedExpression::local)
+                .ifPresent(changed::add));
     walk.visit(loop.body());
     loop.updates().forEach(walk::visit);
     loop.condition().ifPresent(walk::visit);

@@ -89,11 +89,10 @@ public final class OwnHelpers {
       TypedExpression call, Map<LocalSymbol, Expression.Lambda> passed) {
     return call.receiver()
         .flatMap(TypedExpression::local)
-        .map(
-            step ->
-                step.declaration().initialiser().orElse(null) instanceof Expression.Lambda own
-                    ? own
-                    : passed.get(step));
+        .map(step ->
+            step.declaration().initialiser().orElse(null) instanceof Expression.Lambda own
+                ? own
+                : passed.get(step));
   }
 
   /** Returns the {@code x} of {@code timed(() -> x)}, if that helper returns what it is given. */

@@ -86,9 +86,8 @@ public final class PollLoops {
   /** Returns the functions that {@code code} keeps in a variable and calls, as {@code f.run()}. */
   private List<Site> calledInPlace(Statement code) {
     return TreeWalk.find(Expression.Call.class, code)
-        .flatMap(
-            call ->
-                new TypedExpression(call, type).receiver().flatMap(TypedExpression::local).stream())
+        .flatMap(call ->
+            new TypedExpression(call, type).receiver().flatMap(TypedExpression::local).stream())
         .flatMap(variable -> variable.declaration().initialiser().stream())
         .filter(value -> !(value instanceof Expression.Creation))
         .map(Expression::site)

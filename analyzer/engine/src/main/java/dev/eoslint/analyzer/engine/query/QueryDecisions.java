@@ -32,9 +32,8 @@ public final class QueryDecisions {
               .filter(reply -> reply.question() == source)
               .map(reply -> taken != reply.negated());
       answer(source, state)
-          .ifPresent(
-              answer ->
-                  state.setStatus(source, answer.with(site, new QueryAnswer.Decision(taken, yes))));
+          .ifPresent(answer ->
+              state.setStatus(source, answer.with(site, new QueryAnswer.Decision(taken, yes))));
     }
   }
 

@@ -45,10 +45,9 @@ public final class RangeIndexes {
             origins.at(number.site()).stream()
                 .flatMap(code -> origins.partsOf(code).stream())
                 .map(TypedExpression::expression))
-        .flatMap(
-            part ->
-                (part instanceof Expression.Call call ? Optional.of(call.name()) : part.lastName())
-                    .stream())
+        .flatMap(part ->
+            (part instanceof Expression.Call call ? Optional.of(call.name()) : part.lastName())
+                .stream())
         .anyMatch("partition"::equals);
   }
 }

@@ -53,11 +53,10 @@ public record Reporting(List<LibrarySemantics> semantics) {
     } else if (statement instanceof Statement.LocalVariables locals) {
       return locals.variables().stream()
           .flatMap(local -> local.initialiser().stream())
-          .allMatch(
-              value ->
-                  Syntax.partsOf(value).stream().allMatch(part -> onlyReads(part, type, depth))
-                      || (value instanceof Expression.Lambda function
-                          && leavesNoTrace(function.body(), type, functions, depth)));
+          .allMatch(value ->
+              Syntax.partsOf(value).stream().allMatch(part -> onlyReads(part, type, depth))
+                  || (value instanceof Expression.Lambda function
+                      && leavesNoTrace(function.body(), type, functions, depth)));
     }
     if (!(statement instanceof Statement.ExpressionStatement only
         && only.expression() instanceof Expression.Call call)) {
@@ -86,13 +85,12 @@ public record Reporting(List<LibrarySemantics> semantics) {
     List<MethodSymbol> helpers = helpersOf(call, type);
     return !helpers.isEmpty()
         && helpers.stream()
-            .allMatch(
-                helper ->
-                    leavesNoTrace(
-                        helper.declaration().body().orElseThrow(),
-                        helper.owner(),
-                        OwnHelpers.functionsPassed(call, helper),
-                        depth));
+            .allMatch(helper ->
+                leavesNoTrace(
+                    helper.declaration().body().orElseThrow(),
+                    helper.owner(),
+                    OwnHelpers.functionsPassed(call, helper),
+                    depth));
   }
 
   /** Returns the overloads that a call may run; none if a subclass could do more in one. */
@@ -114,11 +112,10 @@ public record Reporting(List<LibrarySemantics> semantics) {
       List<MethodSymbol> helpers = depth > 0 ? helpersOf(call, type) : List.of();
       return !helpers.isEmpty()
           && helpers.stream()
-              .allMatch(
-                  helper ->
-                      helper
-                          .find(Expression.class)
-                          .allMatch(part -> onlyReads(part, helper.owner(), depth - 1)));
+              .allMatch(helper ->
+                  helper
+                      .find(Expression.class)
+                      .allMatch(part -> onlyReads(part, helper.owner(), depth - 1)));
     } else if (code instanceof Expression.Call call) {
       return !LibraryMethod.CHANGES.has(call.name())
           && (call.arguments().isEmpty()

@@ -52,12 +52,11 @@ final class SharedState {
   static boolean isIn(TypedExpression name) {
     return name.field()
         .map(field -> isVariable(field) || hasState(FixedSuppliers.typeBehind(field)))
-        .orElseGet(
-            () ->
-                name.likelyType()
-                    .flatMap(JavaType::symbol)
-                    .filter(SharedState::declaresState)
-                    .isPresent());
+        .orElseGet(() ->
+            name.likelyType()
+                .flatMap(JavaType::symbol)
+                .filter(SharedState::declaresState)
+                .isPresent());
   }
 
   /** Returns whether a field holds an object of a library, which may be a counter or a set. */
@@ -81,11 +80,10 @@ final class SharedState {
     return type.declaration().kind() != TypeDeclaration.Kind.ENUM
         && (!type.isConcreteClass()
             || fieldsOf(type)
-                .anyMatch(
-                    field ->
-                        isVariable(field)
-                            || field.type().symbol().isPresent()
-                            || hasState(field.type())));
+                .anyMatch(field ->
+                    isVariable(field)
+                        || field.type().symbol().isPresent()
+                        || hasState(field.type())));
   }
 
   private static Stream<FieldSymbol> fieldsOf(TypeSymbol type) {

@@ -68,27 +68,24 @@ public final class StaticAssignments {
   private static boolean uses(Statement.Block code, FieldSymbol field, Set<MethodSymbol> entered) {
     return TreeWalk.find(Expression.class, code)
         .map(each -> new TypedExpression(each, field.owner()))
-        .anyMatch(
-            each ->
-                each.mayName(field)
-                    || each.likelyCallee()
-                        .filter(
-                            helper ->
-                                helper.owner().equals(field.owner())
-                                    && helper.declaration().isStatic()
-                                    && entered.add(helper))
-                        .flatMap(helper -> helper.declaration().body())
-                        .filter(body -> uses(body, field, entered))
-                        .isPresent());
+        .anyMatch(each ->
+            each.mayName(field)
+                || each.likelyCallee()
+                    .filter(helper ->
+                        helper.owner().equals(field.owner())
+                            && helper.declaration().isStatic()
+                            && entered.add(helper))
+                    .flatMap(helper -> helper.declaration().body())
+                    .filter(body -> uses(body, field, entered))
+                    .isPresent());
   }
 
   private static boolean runsOnlyOnLoading(Site place, TypeSymbol type) {
     return isInStaticBlock(place, type)
-        || type.declaredMethods(
-                method ->
-                    method.isStatic()
-                        && method.modifiers().contains("private")
-                        && method.body().filter(body -> runsWith(place, body)).isPresent())
+        || type.declaredMethods(method ->
+                method.isStatic()
+                    && method.modifiers().contains("private")
+                    && method.body().filter(body -> runsWith(place, body)).isPresent())
             .anyMatch(StaticAssignments::isOnlyCalledOnLoading);
   }
 
@@ -96,9 +93,8 @@ public final class StaticAssignments {
     List<Expression> uses = method.calls().map(TypedExpression::expression).toList();
     return !uses.isEmpty()
         && uses.stream()
-            .allMatch(
-                use ->
-                    use instanceof Expression.Call && isInStaticBlock(use.site(), method.owner()));
+            .allMatch(use ->
+                use instanceof Expression.Call && isInStaticBlock(use.site(), method.owner()));
   }
 
   private static boolean isInStaticBlock(Site place, TypeSymbol type) {

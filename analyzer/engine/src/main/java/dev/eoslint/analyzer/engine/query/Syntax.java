@@ -60,14 +60,13 @@ public final class Syntax {
   /** Returns whether the chain of calls that starts with {@code call} waits for its result. */
   public static boolean isAwaited(Site call, Frame frame) {
     return expressionsAround(call, frame).stream()
-        .anyMatch(
-            outer ->
-                outer instanceof Expression.Call wait
-                    && !wait.site().equals(call)
-                    && startTogether(wait.site(), call)
-                    && (LibraryMethod.JOINS.has(wait.name())
-                        || LibraryMethod.AWAITS_TASKS.has(wait.name())
-                        || ReactiveOperator.of(wait.name()).blocks()));
+        .anyMatch(outer ->
+            outer instanceof Expression.Call wait
+                && !wait.site().equals(call)
+                && startTogether(wait.site(), call)
+                && (LibraryMethod.JOINS.has(wait.name())
+                    || LibraryMethod.AWAITS_TASKS.has(wait.name())
+                    || ReactiveOperator.of(wait.name()).blocks()));
   }
 
   /**
@@ -100,11 +99,10 @@ public final class Syntax {
             .filter(it -> isValue.test(it.initialiser()))
             .map(Variable::type),
         methodAround(value, frame).map(MethodSymbol::declaration).stream()
-            .filter(
-                method ->
-                    expressionsAround(value, frame).size() == 1
-                        && TreeWalk.find(Statement.Return.class, method)
-                            .anyMatch(exit -> isValue.test(exit.value())))
+            .filter(method ->
+                expressionsAround(value, frame).size() == 1
+                    && TreeWalk.find(Statement.Return.class, method)
+                        .anyMatch(exit -> isValue.test(exit.value())))
             .map(Method::returnType));
   }
 
@@ -135,29 +133,26 @@ public final class Syntax {
     List<Expression> around = expressionsAround(call, frame);
     Site chain =
         around.stream()
-            .filter(
-                it ->
-                    startTogether(it.site(), call)
-                        && it instanceof Expression.Call last
-                        && (last.name().equals("subscribe") || isAwaited(call, frame)))
+            .filter(it ->
+                startTogether(it.site(), call)
+                    && it instanceof Expression.Call last
+                    && (last.name().equals("subscribe") || isAwaited(call, frame)))
             .map(Expression::site)
             .findFirst()
             .orElse(call);
     Optional<Expression> function =
         around.stream()
-            .filter(
-                it ->
-                    it instanceof Expression.Lambda lambda
-                        ? isOnly(chain, lambda.body())
-                        : it instanceof Expression.MethodReference && it.site().equals(call))
+            .filter(it ->
+                it instanceof Expression.Lambda lambda
+                    ? isOnly(chain, lambda.body())
+                    : it instanceof Expression.MethodReference && it.site().equals(call))
             .findFirst();
     if (function.isPresent()) {
       return around.stream()
-          .anyMatch(
-              it ->
-                  it instanceof Expression.Call taker
-                      && runsForEffect(taker.name())
-                      && taker.arguments().contains(function.get()));
+          .anyMatch(it ->
+              it instanceof Expression.Call taker
+                  && runsForEffect(taker.name())
+                  && taker.arguments().contains(function.get()));
     }
     return methodAround(call, frame)
         .or(() -> declaredAround(call, frame.type()))
@@ -183,11 +178,10 @@ public final class Syntax {
   public static Optional<Expression> receiverAt(Site site, Frame frame) {
     return expressionsAround(site, frame).stream()
         .filter(each -> each.site().equals(site))
-        .flatMap(
-            each ->
-                each instanceof Expression.ArrayAccess element
-                    ? Stream.of(element.array())
-                    : typed(each, frame).receiver().map(TypedExpression::expression).stream())
+        .flatMap(each ->
+            each instanceof Expression.ArrayAccess element
+                ? Stream.of(element.array())
+                : typed(each, frame).receiver().map(TypedExpression::expression).stream())
         .findFirst();
   }
 
@@ -244,12 +238,10 @@ public final class Syntax {
   public static Stream<Site> failedBefore(Site site, MethodSymbol method) {
     return method
         .find(Statement.Try.class)
-        .filter(
-            attempt ->
-                attempt.handlers().stream()
-                    .anyMatch(
-                        handler ->
-                            handler.site().contains(site) || handler.body().site().contains(site)))
+        .filter(attempt ->
+            attempt.handlers().stream()
+                .anyMatch(handler ->
+                    handler.site().contains(site) || handler.body().site().contains(site)))
         .map(attempt -> attempt.body().site());
   }
 

@@ -129,10 +129,9 @@ public final class ThreadOverlap {
       TreeWalk.find(Expression.class, level.statement())
           .filter(code -> !level.call().contains(code.site()))
           .filter(code -> monitors.stream().noneMatch(monitor -> monitor.contains(code.site())))
-          .forEach(
-              code ->
-                  (code.site().compareTo(level.call()) < 0 ? before : after)
-                      .addAll(SharedState.usedBy(code, level.method().owner())));
+          .forEach(code ->
+              (code.site().compareTo(level.call()) < 0 ? before : after)
+                  .addAll(SharedState.usedBy(code, level.method().owner())));
     }
     return Collections.disjoint(before, after);
   }

@@ -87,14 +87,13 @@ public final class Thresholds {
   private static Optional<Limit> time(Asked asked) {
     Statement.If decision = asked.decision();
     return TimeThresholds.limit(decision.condition(), asked.type())
-        .map(
-            span ->
-                new Limit(
-                    span.length(),
-                    Optional.of(span.unit()),
-                    asked.type(),
-                    decision.whenTrue().site(),
-                    Set.of()));
+        .map(span ->
+            new Limit(
+                span.length(),
+                Optional.of(span.unit()),
+                asked.type(),
+                decision.whenTrue().site(),
+                Set.of()));
   }
 
   public boolean contains(Site condition) {

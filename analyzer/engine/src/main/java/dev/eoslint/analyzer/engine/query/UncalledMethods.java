@@ -26,9 +26,8 @@ public final class UncalledMethods {
                 || method
                     .owner()
                     .allSuperTypes()
-                    .allMatch(
-                        parent ->
-                            parent.symbol().isPresent() || parent.is("java.lang.AutoCloseable")))
+                    .allMatch(parent ->
+                        parent.symbol().isPresent() || parent.is("java.lang.AutoCloseable")))
             && !declared.name().equals("close");
     return plain && !isNamed(declared.name(), method.owner().project());
   }

@@ -23,18 +23,15 @@ public final class UnusedObjects {
    */
   public static boolean isOnlyConfigured(Site creation, Frame frame) {
     return frame.method().stream()
-        .anyMatch(
-            method ->
-                method.locals().stream()
-                    .filter(
-                        local ->
-                            local
-                                .declaration()
-                                .initialiser()
-                                .map(Expression::site)
-                                .equals(Optional.of(creation)))
-                    .anyMatch(
-                        local -> local.uses().allMatch(receiversOfSetters(method)::contains)));
+        .anyMatch(method ->
+            method.locals().stream()
+                .filter(local ->
+                    local
+                        .declaration()
+                        .initialiser()
+                        .map(Expression::site)
+                        .equals(Optional.of(creation)))
+                .anyMatch(local -> local.uses().allMatch(receiversOfSetters(method)::contains)));
   }
 
   private static List<Expression> receiversOfSetters(MethodSymbol method) {

@@ -69,12 +69,11 @@ public final class VariableUses {
   /** Returns the calls and targets of assignments whose value is held by variables used plainly. */
   public Set<Site> plainlyHeld() {
     Set<Site> plain = new HashSet<>();
-    held.forEach(
-        (part, variable) -> {
-          if (isPlain(variable, new HashSet<>())) {
-            plain.add(part);
-          }
-        });
+    held.forEach((part, variable) -> {
+      if (isPlain(variable, new HashSet<>())) {
+        plain.add(part);
+      }
+    });
     return plain;
   }
 

@@ -60,11 +60,8 @@ public final class PipelineLog {
       log.calls
           .onePerSite()
           .filter(call -> !call.entered.isEmpty())
-          .forEach(
-              it ->
-                  places
-                      .computeIfAbsent(it.frame().type(), first -> new HashSet<>())
-                      .add(it.site()));
+          .forEach(it ->
+              places.computeIfAbsent(it.frame().type(), first -> new HashSet<>()).add(it.site()));
     }
     return places;
   }

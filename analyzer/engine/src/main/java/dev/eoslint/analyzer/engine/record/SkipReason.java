@@ -116,10 +116,9 @@ public record SkipReason(Site site, String text, List<Value> values) {
   private static String written(Expression code, boolean secret) {
     List<String> parts =
         TreeParts.of(code).stream()
-            .map(
-                part ->
-                    (part instanceof Expression.Binary ? "(%s)" : "%s")
-                        .formatted(written(part, secret)))
+            .map(part ->
+                (part instanceof Expression.Binary ? "(%s)" : "%s")
+                    .formatted(written(part, secret)))
             .toList();
     if (code instanceof Expression.Literal literal) {
       return literal.kind() == Expression.LiteralKind.STRING

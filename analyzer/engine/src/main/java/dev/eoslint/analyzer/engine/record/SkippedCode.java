@@ -43,24 +43,19 @@ public final class SkippedCode {
   public static List<Region> in(PipelineLog log) {
     Map<Site, Region> all = new TreeMap<>();
     log.placesOfDecisions()
-        .forEach(
-            (type, places) -> {
-              SkippedCode search = new SkippedCode(log, type);
-              search.searchAround(places);
-              // An anonymous class is searched on its own and as part of the code around it.
-              search.regions.forEach(
-                  it ->
-                      all.merge(
-                          it.site(),
-                          it,
-                          (one, other) ->
-                              one.owner()
-                                      .declaration()
-                                      .site()
-                                      .contains(other.owner().declaration().site())
-                                  ? one
-                                  : other));
-            });
+        .forEach((type, places) -> {
+          SkippedCode search = new SkippedCode(log, type);
+          search.searchAround(places);
+          // An anonymous class is searched on its own and as part of the code around it.
+          search.regions.forEach(it ->
+              all.merge(
+                  it.site(),
+                  it,
+                  (one, other) ->
+                      one.owner().declaration().site().contains(other.owner().declaration().site())
+                          ? one
+                          : other));
+        });
     return List.copyOf(all.values());
   }
 
@@ -155,17 +150,14 @@ public final class SkippedCode {
         .filter(choice -> TreeWalk.find(Statement.class, choice).anyMatch(Statement::isJump))
         .reduce((earlier, later) -> later)
         .map(choice -> SkipReason.ofCondition(choice.condition(), log))
-        .or(
-            () ->
-                TreeWalk.find(Expression.Switch.class, code)
-                    .filter(
-                        choice ->
-                            choice.cases().stream().anyMatch(this::isExcluded)
-                                || !log.constants(
-                                        choice.selector().site(), choice.selector().site())
-                                    .isEmpty())
-                    .findFirst()
-                    .map(choice -> SkipReason.ofSwitch(choice.selector(), log)));
+        .or(() ->
+            TreeWalk.find(Expression.Switch.class, code)
+                .filter(choice ->
+                    choice.cases().stream().anyMatch(this::isExcluded)
+                        || !log.constants(choice.selector().site(), choice.selector().site())
+                            .isEmpty())
+                .findFirst()
+                .map(choice -> SkipReason.ofSwitch(choice.selector(), log)));
   }
 
   private boolean ran(Statement code) {

@@ -60,11 +60,10 @@ public final class CompositeSemantics implements LibrarySemantics {
             new Concerned(
                 parts.stream()
                     .filter(part -> part.concerns(type, method))
-                    .flatMap(
-                        part ->
-                            part instanceof CompositeSemantics nested
-                                ? nested.partsFor(type, method).stream()
-                                : Stream.of(part))
+                    .flatMap(part ->
+                        part instanceof CompositeSemantics nested
+                            ? nested.partsFor(type, method).stream()
+                            : Stream.of(part))
                     .toList()));
   }
 

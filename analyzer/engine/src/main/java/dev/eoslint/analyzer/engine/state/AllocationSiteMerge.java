@@ -59,32 +59,30 @@ record AllocationSiteMerge(State left, State right) {
     Set<Pair> pairs = new LinkedHashSet<>();
     compare(left.variables(), right.variables(), pairs);
     left.objectsBeside(right)
-        .forEach(
-            (id, object) -> {
-              Optional<HeapObject> other = right.object(id);
-              if (object instanceof Instance here
-                  && other.isPresent()
-                  && other.get() instanceof Instance there) {
-                compare(here.fields(), there.fields(), pairs);
-              }
-            });
+        .forEach((id, object) -> {
+          Optional<HeapObject> other = right.object(id);
+          if (object instanceof Instance here
+              && other.isPresent()
+              && other.get() instanceof Instance there) {
+            compare(here.fields(), there.fields(), pairs);
+          }
+        });
     return pairs;
   }
 
   private void compare(
       Map<String, AbstractValue> here, Map<String, AbstractValue> there, Set<Pair> pairs) {
-    here.forEach(
-        (name, value) -> {
-          Optional<Integer> one = value.onlyObject();
-          Optional<Integer> other =
-              Optional.ofNullable(there.get(name)).flatMap(AbstractValue::onlyObject);
-          if (one.isPresent()
-              && other.isPresent()
-              && !one.equals(other)
-              && areAlike(one.get(), other.get())) {
-            pairs.add(Pair.of(one.get(), other.get()));
-          }
-        });
+    here.forEach((name, value) -> {
+      Optional<Integer> one = value.onlyObject();
+      Optional<Integer> other =
+          Optional.ofNullable(there.get(name)).flatMap(AbstractValue::onlyObject);
+      if (one.isPresent()
+          && other.isPresent()
+          && !one.equals(other)
+          && areAlike(one.get(), other.get())) {
+        pairs.add(Pair.of(one.get(), other.get()));
+      }
+    });
   }
 
   private boolean areAlike(int here, int there) {

@@ -71,12 +71,11 @@ public final class ClientPools {
     return state
         .object(id, Instance.class)
         .filter(instance -> instance.type().superTypeNames().stream().noneMatch(TASKS::contains))
-        .filter(
-            instance ->
-                instance.fields().values().stream()
-                    .flatMap(field -> Stream.concat(Stream.of(field), suppliedBy(field, state)))
-                    .flatMap(field -> field.references().stream())
-                    .anyMatch(held -> Clients.isClient(held, state)))
+        .filter(instance ->
+            instance.fields().values().stream()
+                .flatMap(field -> Stream.concat(Stream.of(field), suppliedBy(field, state)))
+                .flatMap(field -> field.references().stream())
+                .anyMatch(held -> Clients.isClient(held, state)))
         .isPresent();
   }
 

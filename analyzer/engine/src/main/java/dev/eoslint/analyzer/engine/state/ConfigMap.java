@@ -99,16 +99,15 @@ public record ConfigMap(
 
   ConfigMap withValues(UnaryOperator<AbstractValue> change) {
     Map<String, Entry> changed = new LinkedHashMap<>(entries);
-    changed.replaceAll(
-        (key, entry) ->
-            new Entry(
-                entry.isOnlyPreset() ? entry.value() : change.apply(entry.value()),
-                entry.site(),
-                entry.spelling(),
-                entry.conditional(),
-                entry.overridable(),
-                entry.inherited(),
-                entry.preset()));
+    changed.replaceAll((key, entry) ->
+        new Entry(
+            entry.isOnlyPreset() ? entry.value() : change.apply(entry.value()),
+            entry.site(),
+            entry.spelling(),
+            entry.conditional(),
+            entry.overridable(),
+            entry.inherited(),
+            entry.preset()));
     return new ConfigMap(
         changed, complete, others.stream().map(change).toList(), beginning, unseen);
   }
@@ -213,13 +212,11 @@ public record ConfigMap(
 
   /** Returns this map after each of {@code added} was put under its spelling, in order. */
   public ConfigMap withEach(List<Entry> added) {
-    return edited(
-        changed ->
-            added.forEach(
-                entry -> {
-                  changed.remove(entry.spelling());
-                  changed.put(entry.spelling(), entry);
-                }));
+    return edited(changed ->
+        added.forEach(entry -> {
+          changed.remove(entry.spelling());
+          changed.put(entry.spelling(), entry);
+        }));
   }
 
   /** Returns this map after the code at {@code site} put {@code value} under {@code key}. */
@@ -262,11 +259,10 @@ public record ConfigMap(
   public ConfigMap withAll(ConfigMap other) {
     Map<String, Entry> changed =
         new LinkedHashMap<>(other.complete ? entries : overwritten().entries);
-    other.entries.forEach(
-        (key, entry) -> {
-          Entry before = changed.remove(key);
-          changed.put(key, before == null ? entry : entry.over(before));
-        });
+    other.entries.forEach((key, entry) -> {
+      Entry before = changed.remove(key);
+      changed.put(key, before == null ? entry : entry.over(before));
+    });
     return new ConfigMap(
         changed, complete && other.complete, allOthers(other), beginning, unseenWith(other));
   }
@@ -282,11 +278,10 @@ public record ConfigMap(
   /** Returns the map that is either this one or {@code other}. */
   public ConfigMap joinedWith(ConfigMap other) {
     Map<String, Entry> joined = new LinkedHashMap<>();
-    entries.forEach(
-        (key, entry) -> {
-          Entry there = other.entries.get(key);
-          joined.put(key, there == null ? entry.asConditional() : entry.or(there));
-        });
+    entries.forEach((key, entry) -> {
+      Entry there = other.entries.get(key);
+      joined.put(key, there == null ? entry.asConditional() : entry.or(there));
+    });
     other.entries.forEach((key, entry) -> joined.putIfAbsent(key, entry.asConditional()));
     return new ConfigMap(
         joined,

@@ -20,11 +20,10 @@ public final class Constants {
   /** Returns whether {@code value} is one of a known set of constants. */
   public static boolean are(AbstractValue value, State state) {
     return value.alternatives().stream()
-        .allMatch(
-            each ->
-                each instanceof AbstractValue.Null
-                    || !Scalars.constants(each).isEmpty()
-                    || isOfEnum(each, state));
+        .allMatch(each ->
+            each instanceof AbstractValue.Null
+                || !Scalars.constants(each).isEmpty()
+                || isOfEnum(each, state));
   }
 
   public static boolean isOfEnum(AbstractValue value, State state) {
@@ -37,11 +36,10 @@ public final class Constants {
         .object(value, Instance.class)
         .filter(instance -> printsName(instance.type()))
         .flatMap(Instance::constant)
-        .or(
-            () ->
-                givenEnum(value)
-                    .filter(Constants::printsName)
-                    .map(any -> AbstractValue.of(CommonPart.ENUM_CONSTANT.value())))
+        .or(() ->
+            givenEnum(value)
+                .filter(Constants::printsName)
+                .map(any -> AbstractValue.of(CommonPart.ENUM_CONSTANT.value())))
         .orElse(value);
   }
 

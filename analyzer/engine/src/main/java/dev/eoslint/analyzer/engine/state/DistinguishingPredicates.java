@@ -73,13 +73,12 @@ final class DistinguishingPredicates {
     Map<Flag, Boolean> beside(State other) {
       add(path.variables(), other.variables(), path::localFlag);
       path.objectsBeside(other)
-          .forEach(
-              (id, object) -> {
-                Optional<Instance> there = other.object(id, Instance.class);
-                if (object instanceof Instance here && there.isPresent()) {
-                  add(here.fields(), there.get().fields(), name -> new Flag(id, false, name));
-                }
-              });
+          .forEach((id, object) -> {
+            Optional<Instance> there = other.object(id, Instance.class);
+            if (object instanceof Instance here && there.isPresent()) {
+              add(here.fields(), there.get().fields(), name -> new Flag(id, false, name));
+            }
+          });
       return flags;
     }
 
@@ -88,12 +87,11 @@ final class DistinguishingPredicates {
         Map<String, AbstractValue> values,
         Map<String, AbstractValue> others,
         Function<String, Flag> flag) {
-      values.forEach(
-          (name, value) -> {
-            if (value != others.get(name) || assumed.contains(name)) {
-              Flags.add(flag.apply(name), value, path::object, flags);
-            }
-          });
+      values.forEach((name, value) -> {
+        if (value != others.get(name) || assumed.contains(name)) {
+          Flags.add(flag.apply(name), value, path::object, flags);
+        }
+      });
     }
   }
 }

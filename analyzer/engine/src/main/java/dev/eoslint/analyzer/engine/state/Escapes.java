@@ -78,15 +78,13 @@ public final class Escapes {
    */
   public static void afterTask(State task, State state) {
     task.objectsBeside(state)
-        .forEach(
-            (id, changed) ->
-                state
-                    .object(id)
-                    .filter(own -> !own.equals(changed))
-                    .ifPresent(
-                        own ->
-                            new Escapes(state, Sharing.SHARED, !(own instanceof Instance))
-                                .mark(new AbstractValue.Reference(id))));
+        .forEach((id, changed) ->
+            state
+                .object(id)
+                .filter(own -> !own.equals(changed))
+                .ifPresent(own ->
+                    new Escapes(state, Sharing.SHARED, !(own instanceof Instance))
+                        .mark(new AbstractValue.Reference(id))));
   }
 
   private void mark(AbstractValue value) {
@@ -105,12 +103,11 @@ public final class Escapes {
         state.update(id, instance.sharedAs(sharing));
         instance
             .fields()
-            .forEach(
-                (name, value) -> {
-                  if (!name.equals(Instance.OUTER) || instance.type().outer().isPresent()) {
-                    mark(value);
-                  }
-                });
+            .forEach((name, value) -> {
+              if (!name.equals(Instance.OUTER) || instance.type().outer().isPresent()) {
+                mark(value);
+              }
+            });
       }
       return;
     }

@@ -27,15 +27,14 @@ final class Flags {
       Set<String> otherVariables,
       int activation) {
     Map<Flag, Boolean> left = new LinkedHashMap<>();
-    flags.forEach(
-        (flag, value) -> {
-          if (!value.equals(others.get(flag))
-              && (!flag.local()
-                  || flag.owner() < activation
-                  || otherVariables.contains(flag.variable()))) {
-            left.put(flag, value);
-          }
-        });
+    flags.forEach((flag, value) -> {
+      if (!value.equals(others.get(flag))
+          && (!flag.local()
+              || flag.owner() < activation
+              || otherVariables.contains(flag.variable()))) {
+        left.put(flag, value);
+      }
+    });
     return left;
   }
 

@@ -70,11 +70,10 @@ public final class HeapChange {
     boolean fits =
         target.isOfSameExecution(after)
             && parts.stream()
-                .allMatch(
-                    id ->
-                        changed.containsKey(id)
-                            ? statics.test(id) || isNewTo(target, id)
-                            : target.object(id).isPresent());
+                .allMatch(id ->
+                    changed.containsKey(id)
+                        ? statics.test(id) || isNewTo(target, id)
+                        : target.object(id).isPresent());
     if (fits) {
       for (int id : parts) {
         if (isNewTo(target, id)) {
@@ -136,15 +135,14 @@ public final class HeapChange {
         Map<String, AbstractValue> fields = new LinkedHashMap<>(instance.fields());
         source
             .fields()
-            .forEach(
-                (name, value) -> {
-                  // A field gets its first value when it is first read, which the target may have
-                  // done.
-                  boolean assigned = earlier.containsKey(name) && !value.equals(earlier.get(name));
-                  if (assigned || !(earlier.containsKey(name) || fields.containsKey(name))) {
-                    fields.put(name, value(value));
-                  }
-                });
+            .forEach((name, value) -> {
+              // A field gets its first value when it is first read, which the target may have
+              // done.
+              boolean assigned = earlier.containsKey(name) && !value.equals(earlier.get(name));
+              if (assigned || !(earlier.containsKey(name) || fields.containsKey(name))) {
+                fields.put(name, value(value));
+              }
+            });
         return new Instance(instance.type(), fields, instance.creation());
       } else if (old.isEmpty()) {
         return present;

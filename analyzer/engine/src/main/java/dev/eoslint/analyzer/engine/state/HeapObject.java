@@ -172,11 +172,10 @@ public sealed interface HeapObject
     private Instance joinedWith(Instance other) {
       Map<String, AbstractValue> joined = joinValues(fields, other.fields);
       joined.keySet().removeIf(name -> staysUnset(name, other) || other.staysUnset(name, this));
-      joined.replaceAll(
-          (name, value) ->
-              fields.containsKey(name) && other.fields.containsKey(name)
-                  ? value
-                  : perhapsUnset(name, value));
+      joined.replaceAll((name, value) ->
+          fields.containsKey(name) && other.fields.containsKey(name)
+              ? value
+              : perhapsUnset(name, value));
       return new Instance(type, joined, creation);
     }
 

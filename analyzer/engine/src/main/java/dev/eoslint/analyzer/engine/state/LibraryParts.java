@@ -30,9 +30,8 @@ public final class LibraryParts {
         ? value
         : AbstractValue.join(
             value.alternatives().stream()
-                .map(
-                    each ->
-                        state.object(each, Instance.class).flatMap(LibraryParts::of).orElse(each))
+                .map(each ->
+                    state.object(each, Instance.class).flatMap(LibraryParts::of).orElse(each))
                 .toList());
   }
 

@@ -80,9 +80,8 @@ public record Listing(List<Item> items, Optional<Integer> map) {
         .object(collection, Sequence.class)
         .flatMap(sequence -> sequence.listing().or(() -> ofShape(sequence)))
         .filter(listing -> listing.items.size() <= MOST)
-        .filter(
-            listing ->
-                listing.values().stream().noneMatch(each -> Sources.holdsClient(each, state)));
+        .filter(listing ->
+            listing.values().stream().noneMatch(each -> Sources.holdsClient(each, state)));
   }
 
   /**

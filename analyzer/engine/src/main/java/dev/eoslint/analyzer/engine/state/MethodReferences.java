@@ -31,13 +31,11 @@ public final class MethodReferences {
             .map(new TypedExpression(reference, closure.in())::calleesOn);
     List<Integer> fitting =
         offered.stream()
-            .filter(
-                count ->
-                    bound
-                        .map(
-                            methods ->
-                                methods.stream().anyMatch(it -> it.declaration().accepts(count)))
-                        .orElseGet(() -> fitsUnbound(reference, closure.in(), count)))
+            .filter(count ->
+                bound
+                    .map(
+                        methods -> methods.stream().anyMatch(it -> it.declaration().accepts(count)))
+                    .orElseGet(() -> fitsUnbound(reference, closure.in(), count)))
             .toList();
     return fitting.isEmpty() ? offered : fitting;
   }
@@ -69,8 +67,7 @@ public final class MethodReferences {
     return named.flatMap(JavaType::symbol).stream()
         .flatMap(type -> new TypedExpression(reference, in).calleesOn(type).stream())
         .map(MethodSymbol::declaration)
-        .anyMatch(
-            method ->
-                method.isStatic() ? method.accepts(count) : count > 0 && method.accepts(count - 1));
+        .anyMatch(method ->
+            method.isStatic() ? method.accepts(count) : count > 0 && method.accepts(count - 1));
   }
 }

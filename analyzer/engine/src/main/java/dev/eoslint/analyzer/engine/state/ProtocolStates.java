@@ -191,11 +191,10 @@ public final class ProtocolStates {
   public void enterHandler(UnaryOperator<Typestate> caught) {
     Predicate<Typestate> mayHaveThrown = status -> caught.apply(status).isBroken();
     boolean several = idsOf(TypestateTags.UNFINISHED, mayHaveThrown).size() > 1;
-    changeAll(
-        status ->
-            several && !status.isBroken() && mayHaveThrown.test(status)
-                ? status.afterUnseenUse()
-                : caught.apply(status));
+    changeAll(status ->
+        several && !status.isBroken() && mayHaveThrown.test(status)
+            ? status.afterUnseenUse()
+            : caught.apply(status));
   }
 
   /**

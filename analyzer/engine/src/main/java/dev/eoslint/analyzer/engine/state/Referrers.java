@@ -76,10 +76,9 @@ record Referrers(List<Place> places) {
   boolean holdOnlyTogether(Set<Integer> ids, State state) {
     return places.stream()
         .filter(place -> !Collections.disjoint(place.references(), ids))
-        .allMatch(
-            place ->
-                place.references().equals(ids)
-                    && state.object(place.owner(), Sequence.class).isEmpty());
+        .allMatch(place ->
+            place.references().equals(ids)
+                && state.object(place.owner(), Sequence.class).isEmpty());
   }
 
   /**

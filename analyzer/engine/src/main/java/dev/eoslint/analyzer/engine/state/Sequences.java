@@ -47,18 +47,16 @@ public final class Sequences {
   public static void declare(AbstractValue collection, Supplier<JavaType> type, State state) {
     state
         .object(collection, Sequence.class)
-        .filter(
-            made ->
-                made.elements().isEmpty()
-                    && made.shape() == Sequence.Shape.LIST
-                    && made.elementType().isEmpty())
+        .filter(made ->
+            made.elements().isEmpty()
+                && made.shape() == Sequence.Shape.LIST
+                && made.elementType().isEmpty())
         .flatMap(made -> type.get().elementType())
         .filter(element -> element.symbol().isPresent())
-        .ifPresent(
-            element ->
-                state.update(
-                    collection.references().get(0),
-                    new Sequence(List.of(), true, Optional.of(element))));
+        .ifPresent(element ->
+            state.update(
+                collection.references().get(0),
+                new Sequence(List.of(), true, Optional.of(element))));
   }
 
   /**
@@ -70,21 +68,19 @@ public final class Sequences {
     state
         .object(collection, Sequence.class)
         .filter(held -> held.elements().isEmpty() && held.elementType().isEmpty())
-        .ifPresent(
-            held ->
-                type.get()
-                    .flatMap(JavaType::elementType)
-                    .filter(element -> element.symbol().isPresent())
-                    .ifPresent(
-                        element ->
-                            state.update(
-                                collection.references().get(0),
-                                new Sequence(
-                                    List.of(),
-                                    held.complete(),
-                                    Optional.of(element),
-                                    held.shape(),
-                                    held.listing()))));
+        .ifPresent(held ->
+            type.get()
+                .flatMap(JavaType::elementType)
+                .filter(element -> element.symbol().isPresent())
+                .ifPresent(element ->
+                    state.update(
+                        collection.references().get(0),
+                        new Sequence(
+                            List.of(),
+                            held.complete(),
+                            Optional.of(element),
+                            held.shape(),
+                            held.listing()))));
   }
 
   /** Gives the view of a map the element type that the map's variable declares. */
@@ -94,11 +90,10 @@ public final class Sequences {
         .object(view, Sequence.class)
         .filter(made -> made.elements().isEmpty() && made.elementType().isEmpty())
         .flatMap(Sequence::listing)
-        .ifPresent(
-            listing ->
-                state.update(
-                    view.references().get(0),
-                    listing.behind(type.get().flatMap(JavaType::elementType))));
+        .ifPresent(listing ->
+            state.update(
+                view.references().get(0),
+                listing.behind(type.get().flatMap(JavaType::elementType))));
   }
 
   /** Returns the element of an array or a list at {@code index}, if both are known. */
@@ -108,22 +103,19 @@ public final class Sequences {
         .text()
         .filter(text -> Scalars.isNumber(text) && ScalarType.of(index) != ScalarType.CHAR)
         .map(Long::valueOf)
-        .flatMap(
-            place ->
-                Listing.of(collection, state)
-                    .flatMap(Listing::inOrder)
-                    .filter(elements -> place >= 0 && place < elements.size())
-                    .map(elements -> elements.get(place.intValue())));
+        .flatMap(place ->
+            Listing.of(collection, state)
+                .flatMap(Listing::inOrder)
+                .filter(elements -> place >= 0 && place < elements.size())
+                .map(elements -> elements.get(place.intValue())));
   }
 
   /** Returns the number of elements of {@code collection}, if it is known. */
   public static Optional<AbstractValue> size(AbstractValue collection, Site site, State state) {
     return Listing.of(collection, state)
         .flatMap(Listing::certain)
-        .map(
-            elements ->
-                Scalars.ofType(
-                    AbstractValue.known(Integer.toString(elements.size()), site), "int"));
+        .map(elements ->
+            Scalars.ofType(AbstractValue.known(Integer.toString(elements.size()), site), "int"));
   }
 
   /** Returns what an element of {@code collection} can be. */
@@ -197,15 +189,13 @@ public final class Sequences {
         .object(collection, Sequence.class)
         .filter(sequence -> sequence.fixed() && sequence.elements().size() <= MOST_ENTRIES)
         .map(Sequence::elements)
-        .filter(
-            elements ->
-                elements.stream()
-                    .allMatch(
-                        element ->
-                            state
-                                .object(element, LibraryObject.class)
-                                .filter(object -> object.type().is(ENTRY))
-                                .isPresent()))
+        .filter(elements ->
+            elements.stream()
+                .allMatch(element ->
+                    state
+                        .object(element, LibraryObject.class)
+                        .filter(object -> object.type().is(ENTRY))
+                        .isPresent()))
         .orElseGet(List::of);
   }
 
@@ -249,10 +239,9 @@ public final class Sequences {
           values.stream().flatMap(each -> each.alternatives().stream()).distinct().toList();
       if (all.size() <= MOST_ENTRIES
           && all.stream()
-              .allMatch(
-                  each ->
-                      each instanceof AbstractValue.Null
-                          || state.object(each, Closure.class).isPresent())) {
+              .allMatch(each ->
+                  each instanceof AbstractValue.Null
+                      || state.object(each, Closure.class).isPresent())) {
         return new AbstractValue.Choice(all, joined.selection());
       }
       values.forEach(each -> Escapes.escape(each, state));

@@ -94,13 +94,12 @@ public final class Sources {
 
   private static boolean holdsClient(AbstractValue value, State state, int depth) {
     return value.references().stream()
-        .anyMatch(
-            id ->
-                !state.statuses(id).isEmpty()
-                    || (depth > 0
-                        && state.object(id).stream()
-                            .flatMap(Sources::ownParts)
-                            .anyMatch(part -> holdsClient(part, state, depth - 1))));
+        .anyMatch(id ->
+            !state.statuses(id).isEmpty()
+                || (depth > 0
+                    && state.object(id).stream()
+                        .flatMap(Sources::ownParts)
+                        .anyMatch(part -> holdsClient(part, state, depth - 1))));
   }
 
   private static Stream<AbstractValue> ownParts(HeapObject object) {

@@ -333,16 +333,14 @@ public final class State {
    */
   public void adoptSettings(State task, boolean certain) {
     task.objectsBeside(this)
-        .forEach(
-            (id, changed) -> {
-              Optional<HeapObject> own = object(id);
-              if (own.isEmpty()) {
-                update(id, changed);
-              } else if (changed instanceof ConfigMap
-                  || changed instanceof HeapObject.LibraryObject) {
-                update(id, certain ? changed : HeapObject.join(own.get(), changed));
-              }
-            });
+        .forEach((id, changed) -> {
+          Optional<HeapObject> own = object(id);
+          if (own.isEmpty()) {
+            update(id, changed);
+          } else if (changed instanceof ConfigMap || changed instanceof HeapObject.LibraryObject) {
+            update(id, certain ? changed : HeapObject.join(own.get(), changed));
+          }
+        });
   }
 
   /** Gives the object {@code id} the name {@code name}, under which no other one is used. */
@@ -448,13 +446,12 @@ public final class State {
   public Optional<State> part(int id, Predicate<Typestate> some) {
     return protocol
         .telling(id, some)
-        .map(
-            flag -> {
-              State parted = fork();
-              parted.protocol.assume(flag.getKey(), flag.getValue());
-              protocol.assume(flag.getKey(), !flag.getValue());
-              return parted;
-            });
+        .map(flag -> {
+          State parted = fork();
+          parted.protocol.assume(flag.getKey(), flag.getValue());
+          protocol.assume(flag.getKey(), !flag.getValue());
+          return parted;
+        });
   }
 
   /** Says that {@code flag} may have changed. */

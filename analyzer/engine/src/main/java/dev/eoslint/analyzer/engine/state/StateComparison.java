@@ -17,21 +17,17 @@ public final class StateComparison {
             .allMatch(name -> one.variable(name).equals(other.variable(name)))
         && one.objectsBeside(other).entrySet().stream()
             .filter(changed -> start.object(changed.getKey()).isPresent())
-            .allMatch(
-                changed ->
-                    other.object(changed.getKey()).stream()
-                        .allMatch(there -> agree(changed.getValue(), there)));
+            .allMatch(changed ->
+                other.object(changed.getKey()).stream()
+                    .allMatch(there -> agree(changed.getValue(), there)));
   }
 
   /** A static field gets its value when it is first read, which only one run may have done. */
   private static boolean agree(HeapObject one, HeapObject other) {
     if (one instanceof Instance a && other instanceof Instance b) {
       return a.fields().entrySet().stream()
-          .allMatch(
-              field ->
-                  b.fields()
-                      .getOrDefault(field.getKey(), field.getValue())
-                      .equals(field.getValue()));
+          .allMatch(field ->
+              b.fields().getOrDefault(field.getKey(), field.getValue()).equals(field.getValue()));
     } else if (one instanceof ConfigMap a && other instanceof ConfigMap b) {
       return a.entries().equals(b.entries()) && a.complete() == b.complete();
     }

@@ -127,11 +127,10 @@ record SymmetricObjects(List<List<Integer>> sets) {
     private boolean match(Map<String, AbstractValue> here, Map<String, AbstractValue> there) {
       return here.size() == there.size()
           && here.entrySet().stream()
-              .allMatch(
-                  entry ->
-                      Optional.ofNullable(there.get(entry.getKey()))
-                          .filter(value -> match(entry.getValue(), value))
-                          .isPresent());
+              .allMatch(entry ->
+                  Optional.ofNullable(there.get(entry.getKey()))
+                      .filter(value -> match(entry.getValue(), value))
+                      .isPresent());
     }
 
     private boolean match(List<AbstractValue> here, List<AbstractValue> there) {

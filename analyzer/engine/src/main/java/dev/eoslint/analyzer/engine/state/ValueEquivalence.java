@@ -128,14 +128,13 @@ public final class ValueEquivalence {
   private boolean fields(Instance one, Instance other, int depth) {
     return Stream.concat(one.fields().keySet().stream(), other.fields().keySet().stream())
         .distinct()
-        .allMatch(
-            name -> {
-              AbstractValue a = one.fields().get(name);
-              AbstractValue b = other.fields().get(name);
-              return (a == null || b == null)
-                  ? (a == null ? b : a) instanceof AbstractValue.Opaque
-                  : values(a, b, depth);
-            });
+        .allMatch(name -> {
+          AbstractValue a = one.fields().get(name);
+          AbstractValue b = other.fields().get(name);
+          return (a == null || b == null)
+              ? (a == null ? b : a) instanceof AbstractValue.Opaque
+              : values(a, b, depth);
+        });
   }
 
   private static boolean haveOneShape(HeapObject one, HeapObject other) {

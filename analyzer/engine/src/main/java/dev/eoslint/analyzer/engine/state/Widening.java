@@ -39,11 +39,10 @@ public final class Widening {
   public static boolean widen(State earlier, State later) {
     Widening widening = new Widening(earlier, later);
     new TreeMap<>(earlier.variables())
-        .forEach(
-            (name, before) ->
-                later
-                    .variable(name)
-                    .ifPresent(after -> later.makeUnknown(name, widening.widened(before, after))));
+        .forEach((name, before) ->
+            later
+                .variable(name)
+                .ifPresent(after -> later.makeUnknown(name, widening.widened(before, after))));
     later
         .objectsBeside(earlier)
         .keySet()
@@ -74,12 +73,11 @@ public final class Widening {
     changed = true;
     if (before instanceof Instance old && after instanceof Instance now) {
       now.fields()
-          .forEach(
-              (name, value) -> {
-                AbstractValue wide =
-                    widened(old.fields().getOrDefault(name, AbstractValue.opaque()), value);
-                later.update(id, later.object(id, Instance.class).orElseThrow().with(name, wide));
-              });
+          .forEach((name, value) -> {
+            AbstractValue wide =
+                widened(old.fields().getOrDefault(name, AbstractValue.opaque()), value);
+            later.update(id, later.object(id, Instance.class).orElseThrow().with(name, wide));
+          });
     } else {
       Escapes.escape(new AbstractValue.Reference(id), later);
     }
@@ -97,12 +95,11 @@ public final class Widening {
       later
           .object(id, Instance.class)
           .filter(made -> made.constant().isEmpty() && earlier.object(id).isEmpty())
-          .ifPresent(
-              made ->
-                  earlier.objects(before, Instance.class).stream()
-                      .filter(old -> old.creation().equals(made.creation()))
-                      .findFirst()
-                      .ifPresent(old -> widen(id, old)));
+          .ifPresent(made ->
+              earlier.objects(before, Instance.class).stream()
+                  .filter(old -> old.creation().equals(made.creation()))
+                  .findFirst()
+                  .ifPresent(old -> widen(id, old)));
     }
     return after.references().isEmpty() && !(after instanceof AbstractValue.Null)
         ? Constants.forgotten(after, later)
@@ -151,12 +148,11 @@ public final class Widening {
               && old.complete() == now.complete()
               && old.entries().keySet().equals(now.entries().keySet())
               && old.entries().entrySet().stream()
-                  .allMatch(
-                      entry ->
-                          covers(
-                              entry.getValue(),
-                              now.entries().getOrDefault(entry.getKey(), entry.getValue()),
-                              depth)));
+                  .allMatch(entry ->
+                      covers(
+                          entry.getValue(),
+                          now.entries().getOrDefault(entry.getKey(), entry.getValue()),
+                          depth)));
     } else if (before instanceof LibraryObject old && after instanceof LibraryObject now) {
       return !old.type().name().startsWith("java.lang.")
           || covers(old.attributes(), now.attributes(), depth);

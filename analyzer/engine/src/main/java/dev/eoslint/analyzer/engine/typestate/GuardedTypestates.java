@@ -123,18 +123,16 @@ public final class GuardedTypestates implements IdMap.Tagged {
       GuardedTypestates other, Map<Flag, Boolean> here, Map<Flag, Boolean> there) {
 
     Map<Typestate, Map<Flag, Boolean>> joined = new LinkedHashMap<>();
-    conditions.forEach(
-        (status, when) -> {
-          Map<Flag, Boolean> whenThere = other.conditions.get(status);
-          joined.put(
-              status, whenThere == null ? with(when, here) : onBoth(when, here, whenThere, there));
-        });
-    other.conditions.forEach(
-        (status, when) -> {
-          if (!conditions.containsKey(status)) {
-            joined.put(status, with(when, there));
-          }
-        });
+    conditions.forEach((status, when) -> {
+      Map<Flag, Boolean> whenThere = other.conditions.get(status);
+      joined.put(
+          status, whenThere == null ? with(when, here) : onBoth(when, here, whenThere, there));
+    });
+    other.conditions.forEach((status, when) -> {
+      if (!conditions.containsKey(status)) {
+        joined.put(status, with(when, there));
+      }
+    });
     // Keeping this object lets later joins skip it.
     return (withCommonAnswer(joined).equals(conditions)
             ? this
@@ -200,12 +198,11 @@ public final class GuardedTypestates implements IdMap.Tagged {
           }
         };
     whenHere.forEach(keep);
-    here.forEach(
-        (flag, value) -> {
-          if (!whenHere.containsKey(flag)) {
-            keep.accept(flag, value);
-          }
-        });
+    here.forEach((flag, value) -> {
+      if (!whenHere.containsKey(flag)) {
+        keep.accept(flag, value);
+      }
+    });
     return common;
   }
 
@@ -253,16 +250,14 @@ public final class GuardedTypestates implements IdMap.Tagged {
   public GuardedTypestates move(Function<Typestate, Optional<Typestate>> step) {
     Map<Typestate, Map<Flag, Boolean>> moved = new LinkedHashMap<>();
     Map<Typestate, Witness> followed = new HashMap<>();
-    conditions.forEach(
-        (status, when) ->
-            step.apply(status)
-                .ifPresent(
-                    next -> {
-                      moved.merge(next, when, GuardedTypestates::inCommon);
-                      if (hasWitnesses()) {
-                        followed.merge(next, witnessOf(status), Witness::or);
-                      }
-                    }));
+    conditions.forEach((status, when) ->
+        step.apply(status)
+            .ifPresent(next -> {
+              moved.merge(next, when, GuardedTypestates::inCommon);
+              if (hasWitnesses()) {
+                followed.merge(next, witnessOf(status), Witness::or);
+              }
+            }));
     return new GuardedTypestates(moved, followed);
   }
 
@@ -283,10 +278,9 @@ public final class GuardedTypestates implements IdMap.Tagged {
 
   private boolean tells(Flag flag, boolean value, Predicate<Typestate> some) {
     return conditions.entrySet().stream()
-        .allMatch(
-            possible ->
-                Boolean.valueOf(value == some.test(possible.getKey()))
-                    .equals(possible.getValue().get(flag)));
+        .allMatch(possible ->
+            Boolean.valueOf(value == some.test(possible.getKey()))
+                .equals(possible.getValue().get(flag)));
   }
 
   private boolean isDivided(Predicate<Typestate> some) {
@@ -326,13 +320,11 @@ public final class GuardedTypestates implements IdMap.Tagged {
     if (!dependOn(from)) {
       return this;
     }
-    return withConditions(
-        (when, renamed) -> {
-          renamed.clear();
-          when.forEach(
-              (flag, value) ->
-                  renamed.put(flag.renamed(from, to), value != (negated && flag.equals(from))));
-        });
+    return withConditions((when, renamed) -> {
+      renamed.clear();
+      when.forEach((flag, value) ->
+          renamed.put(flag.renamed(from, to), value != (negated && flag.equals(from))));
+    });
   }
 
   /** Returns the same where {@code to} holds whenever {@code from} does, or does not. */
@@ -340,27 +332,24 @@ public final class GuardedTypestates implements IdMap.Tagged {
     if (!dependOn(from)) {
       return this;
     }
-    return withConditions(
-        (when, extended) ->
-            when.forEach(
-                (flag, value) -> {
-                  if (!flag.renamed(from, to).equals(flag)) {
-                    extended.put(flag.renamed(from, to), value != (negated && flag.equals(from)));
-                  }
-                }));
+    return withConditions((when, extended) ->
+        when.forEach((flag, value) -> {
+          if (!flag.renamed(from, to).equals(flag)) {
+            extended.put(flag.renamed(from, to), value != (negated && flag.equals(from)));
+          }
+        }));
   }
 
   /** Replaces the protocol states that do not depend on which constant something is. */
   public GuardedTypestates mapNotToldApartBy(
       Collection<Flag> flags, UnaryOperator<Typestate> change) {
     GuardedTypestates changed =
-        map(
-            status -> {
-              Map<Flag, Boolean> when = conditions.getOrDefault(status, Map.of());
-              return flags.stream().anyMatch(flag -> tellsConstant(flag, when))
-                  ? status
-                  : change.apply(status);
-            });
+        map(status -> {
+          Map<Flag, Boolean> when = conditions.getOrDefault(status, Map.of());
+          return flags.stream().anyMatch(flag -> tellsConstant(flag, when))
+              ? status
+              : change.apply(status);
+        });
     return changed.equals(this) ? this : changed;
   }
 
@@ -373,20 +362,18 @@ public final class GuardedTypestates implements IdMap.Tagged {
     }
     List<Typestate> staying =
         Stream.of(statuses).filter(status -> change.apply(status).equals(status)).toList();
-    return map(
-        status ->
-            staying.stream().anyMatch(other -> differIn(flag, status, other))
-                ? change.apply(status)
-                : status);
+    return map(status ->
+        staying.stream().anyMatch(other -> differIn(flag, status, other))
+            ? change.apply(status)
+            : status);
   }
 
   private boolean differIn(Flag flag, Typestate one, Typestate other) {
     Map<Flag, Boolean> there = conditions.getOrDefault(other, Map.of());
     return conditions.getOrDefault(one, Map.of()).entrySet().stream()
-        .anyMatch(
-            here ->
-                here.getKey().isAbout(flag)
-                    && Boolean.valueOf(!here.getValue()).equals(there.get(here.getKey())));
+        .anyMatch(here ->
+            here.getKey().isAbout(flag)
+                && Boolean.valueOf(!here.getValue()).equals(there.get(here.getKey())));
   }
 
   private static boolean tellsConstant(Flag flag, Map<Flag, Boolean> when) {
@@ -405,9 +392,8 @@ public final class GuardedTypestates implements IdMap.Tagged {
   private GuardedTypestates withConditions(
       BiConsumer<Map<Flag, Boolean>, Map<Flag, Boolean>> edit) {
     Map<Typestate, Map<Flag, Boolean>> changed = new LinkedHashMap<>();
-    conditions.forEach(
-        (status, when) ->
-            edit.accept(when, changed.computeIfAbsent(status, key -> new LinkedHashMap<>(when))));
+    conditions.forEach((status, when) ->
+        edit.accept(when, changed.computeIfAbsent(status, key -> new LinkedHashMap<>(when))));
     return new GuardedTypestates(changed, witnesses);
   }
 

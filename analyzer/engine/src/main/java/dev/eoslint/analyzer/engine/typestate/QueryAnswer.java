@@ -52,12 +52,11 @@ public record QueryAnswer(Map<Site, Decision> decisions) implements PathFact {
 
   private QueryAnswer commonWith(QueryAnswer other) {
     Map<Site, Decision> kept = new LinkedHashMap<>();
-    decisions.forEach(
-        (site, decision) -> {
-          if (decision.equals(other.decisions.get(site))) {
-            kept.put(site, decision);
-          }
-        });
+    decisions.forEach((site, decision) -> {
+      if (decision.equals(other.decisions.get(site))) {
+        kept.put(site, decision);
+      }
+    });
     return kept.size() == decisions.size() ? this : new QueryAnswer(kept);
   }
 }

@@ -131,12 +131,11 @@ final class Feasibility {
   /** Returns whether an earlier condition reads the same data. */
   private boolean mayBeDecided(Step.Branch branch) {
     return Stream.concat(earlier.stream(), later.stream().takeWhile(step -> !step.equals(branch)))
-        .anyMatch(
-            step ->
-                step instanceof Step.Branch other
-                    ? !isRepeat(other, branch) && branch.condition().mayCorrelate(other.condition())
-                    : step instanceof Step.Entered entered
-                        && branch.condition().mayCorrelate(entered.loop()));
+        .anyMatch(step ->
+            step instanceof Step.Branch other
+                ? !isRepeat(other, branch) && branch.condition().mayCorrelate(other.condition())
+                : step instanceof Step.Entered entered
+                    && branch.condition().mayCorrelate(entered.loop()));
   }
 
   private boolean passesLoops() {

@@ -48,11 +48,10 @@ final class ClientCallersTest {
         new RelevanceFilter(List.of("see", "Gate", "Consumer"), List.of("gate.width"));
     return ProbedCode.in(root)
         .with(CODE.replace("%s", statements))
-        .read(
-            project ->
-                EntryPoints.of(project, words, file -> true)
-                    .callers()
-                    .contains(project.type("Main").orElseThrow().methods("asked", 0).get(0)));
+        .read(project ->
+            EntryPoints.of(project, words, file -> true)
+                .callers()
+                .contains(project.type("Main").orElseThrow().methods("asked", 0).get(0)));
   }
 
   @ParameterizedTest

@@ -42,15 +42,14 @@ final class EntryPointsTest {
                   }
                 }
                 """)
-            .read(
-                project -> {
-                  EntryPoints entries = entryPoints(project);
-                  return entries.files().stream()
-                      .flatMap(file -> entries.in(file).stream())
-                      .filter(EntryPoints::isMain)
-                      .map(main -> main.owner().qualifiedName())
-                      .toList();
-                });
+            .read(project -> {
+              EntryPoints entries = entryPoints(project);
+              return entries.files().stream()
+                  .flatMap(file -> entries.in(file).stream())
+                  .filter(EntryPoints::isMain)
+                  .map(main -> main.owner().qualifiedName())
+                  .toList();
+            });
 
     assertThat(mains).containsExactly("sample.First", "sample.Second");
   }
@@ -161,11 +160,8 @@ final class EntryPointsTest {
                   void run() {}
                 }
                 """)
-            .read(
-                project ->
-                    entryPoints(project).types().stream()
-                        .map(type -> type.qualifiedName())
-                        .toList());
+            .read(project ->
+                entryPoints(project).types().stream().map(type -> type.qualifiedName()).toList());
 
     assertThat(types).containsExactly("sample.Mattering", "sample.User");
   }

@@ -27,10 +27,9 @@ final class CallSummariesTest {
   void workGrowsWithTheCodeAndNotWithTheWaysThroughIt() {
     String methods =
         IntStream.range(0, 20)
-            .mapToObj(
-                depth ->
-                    "static void next%d() { %s }"
-                        .formatted(depth, "next%d();".formatted(depth + 1).repeat(8)))
+            .mapToObj(depth ->
+                "static void next%d() { %s }"
+                    .formatted(depth, "next%d();".formatted(depth + 1).repeat(8)))
             .collect(Collectors.joining());
     Probe probe =
         ProbedCode.in(root)

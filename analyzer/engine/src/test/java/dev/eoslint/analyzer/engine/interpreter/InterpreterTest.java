@@ -79,37 +79,34 @@ final class InterpreterTest {
               }
             }
             """)
-        .read(
-            project -> {
-              Interpreter interpreter =
-                  new Interpreter(
-                      project,
-                      EntryPoints.of(
-                              project, new RelevanceFilter(List.of(), List.of()), file -> true)
-                          .callers(),
-                      List.of(),
-                      faulty,
-                      Progress.NONE);
-              TypeSymbol main = project.type("Main").orElseThrow();
-              interpreter.runRoot(main.methods("first", 0).get(0), List.of());
-              interpreter.runRoot(main.methods("second", 0).get(0), List.of());
+        .read(project -> {
+          Interpreter interpreter =
+              new Interpreter(
+                  project,
+                  EntryPoints.of(project, new RelevanceFilter(List.of(), List.of()), file -> true)
+                      .callers(),
+                  List.of(),
+                  faulty,
+                  Progress.NONE);
+          TypeSymbol main = project.type("Main").orElseThrow();
+          interpreter.runRoot(main.methods("first", 0).get(0), List.of());
+          interpreter.runRoot(main.methods("second", 0).get(0), List.of());
 
-              assertThat(interpreter.enteredMethods())
-                  .extracting(MethodSymbol::displayName)
-                  .contains("Main.second");
-              assertThat(interpreter.faults())
-                  .singleElement()
-                  .satisfies(
-                      fault -> {
-                        assertThat(fault.level()).isEqualTo(Notice.Level.INCOMPLETE);
-                        assertThat(fault.message())
-                            .startsWith(
-                                "The code that 'Main.first' leads to was not followed to its end:"
-                                    + " java.lang.IllegalStateException at ")
-                            .endsWith(". Please report this fault of eoslint.");
-                      });
-              return interpreter;
-            });
+          assertThat(interpreter.enteredMethods())
+              .extracting(MethodSymbol::displayName)
+              .contains("Main.second");
+          assertThat(interpreter.faults())
+              .singleElement()
+              .satisfies(fault -> {
+                assertThat(fault.level()).isEqualTo(Notice.Level.INCOMPLETE);
+                assertThat(fault.message())
+                    .startsWith(
+                        "The code that 'Main.first' leads to was not followed to its end:"
+                            + " java.lang.IllegalStateException at ")
+                    .endsWith(". Please report this fault of eoslint.");
+              });
+          return interpreter;
+        });
   }
 
   @Test

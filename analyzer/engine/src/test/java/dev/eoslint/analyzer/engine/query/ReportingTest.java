@@ -37,13 +37,12 @@ final class ReportingTest {
   private boolean onlyReports(String statements) {
     return ProbedCode.in(root)
         .with("final class Main {\n  void handle() {\n%s  }\n}\n".formatted(statements.indent(4)))
-        .read(
-            project -> {
-              TypeSymbol type = project.type("Main").orElseThrow();
-              Statement.Block body =
-                  type.methods("handle", 0).get(0).declaration().body().orElseThrow();
-              return new Reporting(List.of(TRANSACTIONAL)).isAllOf(body.statements(), type);
-            });
+        .read(project -> {
+          TypeSymbol type = project.type("Main").orElseThrow();
+          Statement.Block body =
+              type.methods("handle", 0).get(0).declaration().body().orElseThrow();
+          return new Reporting(List.of(TRANSACTIONAL)).isAllOf(body.statements(), type);
+        });
   }
 
   @ParameterizedTest

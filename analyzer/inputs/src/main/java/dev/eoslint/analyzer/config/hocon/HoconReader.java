@@ -129,9 +129,8 @@ public final class HoconReader {
     try {
       if (value instanceof ConfigObject object) {
         new TreeMap<>(object)
-            .forEach(
-                (name, inner) ->
-                    add(Stream.concat(names.stream(), Stream.of(name)).toList(), inner, defaults));
+            .forEach((name, inner) ->
+                add(Stream.concat(names.stream(), Stream.of(name)).toList(), inner, defaults));
       } else if (value instanceof ConfigList list) {
         leaves.put(
             names,

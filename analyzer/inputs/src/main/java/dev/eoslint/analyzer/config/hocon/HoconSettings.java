@@ -54,12 +54,11 @@ public record HoconSettings(Map<List<String>, Leaf> leaves, boolean complete) {
   /** Returns the object at a path. One that is not here comes from a file that was not read. */
   public HoconSettings under(List<String> prefix) {
     Map<List<String>, Leaf> below = new LinkedHashMap<>();
-    leaves.forEach(
-        (names, leaf) -> {
-          if (names.size() > prefix.size() && startsWith(names, prefix)) {
-            below.put(List.copyOf(names.subList(prefix.size(), names.size())), leaf);
-          }
-        });
+    leaves.forEach((names, leaf) -> {
+      if (names.size() > prefix.size() && startsWith(names, prefix)) {
+        below.put(List.copyOf(names.subList(prefix.size(), names.size())), leaf);
+      }
+    });
     return new HoconSettings(below, complete && !below.isEmpty());
   }
 

@@ -82,15 +82,9 @@ public record MicroProfileConfig(
     if (gap.isEmpty()) {
       others
           .keySet()
-          .forEach(
-              name ->
-                  profiles.add(
-                      view(
-                          Optional.of(name),
-                          with(base, List.of(name)),
-                          entries,
-                          variables,
-                          reads)));
+          .forEach(name ->
+              profiles.add(
+                  view(Optional.of(name), with(base, List.of(name)), entries, variables, reads)));
     }
     boolean complete =
         files.stream().allMatch(ConfigFile::complete)
@@ -171,12 +165,11 @@ public record MicroProfileConfig(
     Map<String, Value> overrides = new HashMap<>(plain);
     for (String profile : active) {
       String prefix = ProfileProperties.variableName("%" + profile + ".");
-      plain.forEach(
-          (name, value) -> {
-            if (name.startsWith(prefix)) {
-              overrides.put(name.substring(prefix.length()), value);
-            }
-          });
+      plain.forEach((name, value) -> {
+        if (name.startsWith(prefix)) {
+          overrides.put(name.substring(prefix.length()), value);
+        }
+      });
     }
     return overrides;
   }

@@ -112,13 +112,10 @@ public final class ProfileProperties {
   private Optional<ConfigProperty> fromVariable(String name) {
     reads.addPart(name);
     return Optional.ofNullable(variables.get(variableName(name)))
-        .flatMap(
-            value ->
-                value
-                    .innermostOrigin()
-                    .map(
-                        site ->
-                            new ConfigProperty(variableName(name), expanded(value, site), site)));
+        .flatMap(value ->
+            value
+                .innermostOrigin()
+                .map(site -> new ConfigProperty(variableName(name), expanded(value, site), site)));
   }
 
   /** Expressions that the platform left in a variable are resolved like any other. */
@@ -136,12 +133,11 @@ public final class ProfileProperties {
 
   private Optional<ConfigProperty> fromFile(String name) {
     return Optional.ofNullable(entries.get(name))
-        .map(
-            entry ->
-                new ConfigProperty(
-                    entry.key(),
-                    resolve(Placeholders.outsideOfPod(entry.value().strip()), entry.valueSite()),
-                    entry.site()));
+        .map(entry ->
+            new ConfigProperty(
+                entry.key(),
+                resolve(Placeholders.outsideOfPod(entry.value().strip()), entry.valueSite()),
+                entry.site()));
   }
 
   /** Returns the value of a text with expressions that is written at {@code site}. */

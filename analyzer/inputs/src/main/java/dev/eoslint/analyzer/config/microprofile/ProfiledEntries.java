@@ -38,11 +38,10 @@ final class ProfiledEntries {
     List<Source> sources =
         files.stream()
             .flatMap(file -> file.documents().stream())
-            .flatMap(
-                document ->
-                    ConfigSourceFile.of(document.path())
-                        .map(file -> new Source(file, document.path(), document.entries()))
-                        .stream())
+            .flatMap(document ->
+                ConfigSourceFile.of(document.path())
+                    .map(file -> new Source(file, document.path(), document.entries()))
+                    .stream())
             .sorted(Comparator.comparingInt(source -> source.file().ordinal()))
             .toList();
     for (int index = 0; index < sources.size(); index++) {

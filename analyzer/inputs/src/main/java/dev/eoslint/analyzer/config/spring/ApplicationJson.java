@@ -41,17 +41,15 @@ final class ApplicationJson {
     return set.defaultValue()
         .or(() -> set.example().map(text -> new Value.Known(text, set.origins())))
         .flatMap(ApplicationJson::propertiesOf)
-        .map(
-            properties -> {
-              properties.replaceAll(
-                  (name, value) ->
-                      new Value.External(
-                          set.name(),
-                          set.defaultValue().map(any -> value),
-                          set.origins(),
-                          set.example().flatMap(any -> value.text())));
-              return properties;
-            });
+        .map(properties -> {
+          properties.replaceAll((name, value) ->
+              new Value.External(
+                  set.name(),
+                  set.defaultValue().map(any -> value),
+                  set.origins(),
+                  set.example().flatMap(any -> value.text())));
+          return properties;
+        });
   }
 
   private Optional<Map<String, Value>> read(Value json) {

@@ -100,15 +100,12 @@ final class ConfigImports {
   List<Layer> layersAt(String location, String importer) {
     String place = location.replaceFirst("^" + OPTIONAL, "").replaceFirst("\\[\\.\\w+]$", "");
     return (place.endsWith("/") ? filesCalled(place + "application") : Stream.of(place))
-        .flatMap(
-            file ->
-                pathsFor(file, importer)
-                    .map(
-                        path ->
-                            expanded(path).flatMap(each -> withVariants(each).stream()).toList())
-                    .filter(found -> !found.isEmpty())
-                    .findFirst()
-                    .stream())
+        .flatMap(file ->
+            pathsFor(file, importer)
+                .map(path -> expanded(path).flatMap(each -> withVariants(each).stream()).toList())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .stream())
         .flatMap(List::stream)
         .toList();
   }
@@ -139,15 +136,14 @@ final class ConfigImports {
         .getOrDefault(path, List.of())
         .forEach(document -> layers.add(Layer.of(document, Optional.empty())));
     int dot = path.lastIndexOf('.');
-    documentsByPath.forEach(
-        (other, documents) -> {
-          if (!Folders.extension(path).isEmpty()
-              && other.startsWith(path.substring(0, dot) + "-")
-              && other.endsWith(path.substring(dot))) {
-            String profile = other.substring(dot + 1, other.lastIndexOf('.'));
-            documents.forEach(document -> layers.add(Layer.of(document, Optional.of(profile))));
-          }
-        });
+    documentsByPath.forEach((other, documents) -> {
+      if (!Folders.extension(path).isEmpty()
+          && other.startsWith(path.substring(0, dot) + "-")
+          && other.endsWith(path.substring(dot))) {
+        String profile = other.substring(dot + 1, other.lastIndexOf('.'));
+        documents.forEach(document -> layers.add(Layer.of(document, Optional.of(profile))));
+      }
+    });
     return layers;
   }
 

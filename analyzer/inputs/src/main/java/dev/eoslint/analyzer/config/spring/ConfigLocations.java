@@ -49,11 +49,10 @@ final class ConfigLocations {
     for (String property : PROPERTIES) {
       variables
           .ofProperty(property)
-          .ifPresent(
-              value ->
-                  value
-                      .textByDefault()
-                      .ifPresentOrElse(this::addNamed, () -> hasUnseenLocation = true));
+          .ifPresent(value ->
+              value
+                  .textByDefault()
+                  .ifPresentOrElse(this::addNamed, () -> hasUnseenLocation = true));
     }
     boolean mayLoadAnyMount =
         PROPERTIES.stream()
@@ -109,10 +108,9 @@ final class ConfigLocations {
         List.of("classpath:/", "classpath:/config/", "file:./", "file:./config/")) {
       SpringNames.itemsOf(names).stream()
           .filter(name -> !name.equals("application"))
-          .forEach(
-              name ->
-                  ConfigImports.filesCalled(ConfigImports.OPTIONAL + folder + name)
-                      .forEach(this::addNamed));
+          .forEach(name ->
+              ConfigImports.filesCalled(ConfigImports.OPTIONAL + folder + name)
+                  .forEach(this::addNamed));
     }
   }
 
@@ -122,14 +120,13 @@ final class ConfigLocations {
       lastNamed++;
       for (String location : group.split(";")) {
         List<Layer> found = imports.layersAt(location, "");
-        found.forEach(
-            layer ->
-                layers.add(
-                    new RankedLayer(
-                        new SpringFile(false, true, layer.fileProfile(), 0, 0),
-                        layer,
-                        lastNamed,
-                        layers.size())));
+        found.forEach(layer ->
+            layers.add(
+                new RankedLayer(
+                    new SpringFile(false, true, layer.fileProfile(), 0, 0),
+                    layer,
+                    lastNamed,
+                    layers.size())));
         if (found.isEmpty()
             && !location.startsWith(ConfigImports.OPTIONAL)
             && !location.startsWith(ConfigImports.CLASS_PATH)) {
@@ -156,13 +153,10 @@ final class ConfigLocations {
 
   private void addAttached(AttachedFile file, int location, int sequence) {
     SpringFile.of(file.folder() + file.name())
-        .ifPresent(
-            named -> {
-              complete &= file.content().complete();
-              atMount(file)
-                  .documents()
-                  .forEach(document -> add(named, document, location, sequence));
-            });
+        .ifPresent(named -> {
+          complete &= file.content().complete();
+          atMount(file).documents().forEach(document -> add(named, document, location, sequence));
+        });
   }
 
   private void add(SpringFile file, ConfigDocument document, int location, int sequence) {

@@ -40,10 +40,8 @@ final class EnvironmentVariables {
     this.complete =
         new TreeMap<>(byName)
             .entrySet().stream()
-                .filter(
-                    variable ->
-                        Words.joined(variable.getKey())
-                            .equals(Words.joined(ApplicationJson.PROPERTY)))
+                .filter(variable ->
+                    Words.joined(variable.getKey()).equals(Words.joined(ApplicationJson.PROPERTY)))
                 .allMatch(json -> addJson(json.getValue()));
     this.byName.replaceAll((name, value) -> resolved(value, byName));
     this.byName.keySet().forEach(name -> names.put(Words.joined(name), name));
@@ -55,17 +53,15 @@ final class EnvironmentVariables {
    */
   private boolean addJson(Value json) {
     Optional<Map<String, Value>> properties = ApplicationJson.propertiesOf(json);
-    properties.ifPresent(
-        found ->
-            found.forEach(
-                (name, value) ->
-                    byName.merge(
-                        name,
-                        value,
-                        (dotted, added) ->
-                            dotted.sameMeaning(added)
-                                ? dotted
-                                : new Value.External(name, Optional.empty(), dotted.origins()))));
+    properties.ifPresent(found ->
+        found.forEach((name, value) ->
+            byName.merge(
+                name,
+                value,
+                (dotted, added) ->
+                    dotted.sameMeaning(added)
+                        ? dotted
+                        : new Value.External(name, Optional.empty(), dotted.origins()))));
     return properties.isPresent();
   }
 
@@ -130,11 +126,10 @@ final class EnvironmentVariables {
   List<SpringProperty> under(String canonicalPrefix) {
     reads.addPart(canonicalPrefix);
     List<SpringProperty> below = new ArrayList<>();
-    byName.forEach(
-        (name, value) ->
-            SpringNames.mapKeyOfEnvironmentVariable(canonicalPrefix, name)
-                .flatMap(key -> property(key, ofProperty(name).orElse(value)))
-                .ifPresent(below::add));
+    byName.forEach((name, value) ->
+        SpringNames.mapKeyOfEnvironmentVariable(canonicalPrefix, name)
+            .flatMap(key -> property(key, ofProperty(name).orElse(value)))
+            .ifPresent(below::add));
     return below;
   }
 
@@ -150,13 +145,12 @@ final class EnvironmentVariables {
   private Optional<String> nameFor(String property) {
     reads.addName(property);
     return Optional.ofNullable(names.get(Words.joined(property)))
-        .filter(
-            name ->
-                !DASHED.matcher(property).matches()
-                    || !VARIABLE.matcher(name).matches()
-                    || Stream.of("", "_")
-                        .map(dash -> property.replace("-", dash).replace('.', '_'))
-                        .anyMatch(name::equalsIgnoreCase));
+        .filter(name ->
+            !DASHED.matcher(property).matches()
+                || !VARIABLE.matcher(name).matches()
+                || Stream.of("", "_")
+                    .map(dash -> property.replace("-", dash).replace('.', '_'))
+                    .anyMatch(name::equalsIgnoreCase));
   }
 
   private Optional<SpringProperty> property(String key, Value value) {

@@ -34,16 +34,14 @@ public final class RemoteSources {
   public static Stream<ConfigEntry> usedByDefault(ConfigDocument document) {
     List<String> off =
         PREFIXES.stream()
-            .filter(
-                source ->
-                    Layer.texts(document, source + ".enabled").stream()
-                        .anyMatch(text -> text.startsWith("${") && text.endsWith(":false}")))
+            .filter(source ->
+                Layer.texts(document, source + ".enabled").stream()
+                    .anyMatch(text -> text.startsWith("${") && text.endsWith(":false}")))
             .toList();
     return in(document)
-        .filter(
-            entry ->
-                off.stream()
-                    .noneMatch(source -> SpringNames.remainder(source, entry.key()).isPresent()));
+        .filter(entry ->
+            off.stream()
+                .noneMatch(source -> SpringNames.remainder(source, entry.key()).isPresent()));
   }
 
   /** Returns whether a location of an import, or its default, is neither a file nor a folder. */
@@ -54,19 +52,14 @@ public final class RemoteSources {
   /** Returns the entries that configure the client of a server, unless it is turned off. */
   static Stream<ConfigEntry> configuredIn(ConfigDocument document) {
     return PREFIXES.stream()
-        .flatMap(
-            source ->
-                document.entries().stream()
-                    .filter(
-                        entry ->
-                            SpringNames.same(source, entry.key())
-                                || SpringNames.remainder(source, entry.key()).isPresent())
-                    .filter(
-                        any ->
-                            Stream.of(source, source.substring(0, source.lastIndexOf('.')))
-                                .noneMatch(
-                                    name ->
-                                        Layer.texts(document, name + ".enabled")
-                                            .contains("false"))));
+        .flatMap(source ->
+            document.entries().stream()
+                .filter(entry ->
+                    SpringNames.same(source, entry.key())
+                        || SpringNames.remainder(source, entry.key()).isPresent())
+                .filter(any ->
+                    Stream.of(source, source.substring(0, source.lastIndexOf('.')))
+                        .noneMatch(
+                            name -> Layer.texts(document, name + ".enabled").contains("false"))));
   }
 }

@@ -206,9 +206,8 @@ public final class SpringEnvironment {
   /** Returns the layers that hold with either set of profiles, from the lowest precedence on. */
   private List<Layer> layersOf(ActiveProfiles active, ActiveProfiles widest) {
     List<Layer> ordered = new ArrayList<>();
-    defaults.forEach(
-        document ->
-            ordered.add(new Layer(document, Optional.empty(), Optional.empty(), Optional.empty())));
+    defaults.forEach(document ->
+        ordered.add(new Layer(document, Optional.empty(), Optional.empty(), Optional.empty())));
     layers.stream()
         .filter(layer -> layer.layer().holds(active) || layer.layer().holds(widest))
         .sorted(RankedLayer.order(widest))
@@ -294,13 +293,11 @@ public final class SpringEnvironment {
   public SpringEnvironment withDefaults(List<ConfigDocument> documents) {
     List<ConfigDocument> others =
         documents.stream()
-            .filter(
-                document ->
-                    layers.stream()
-                        .noneMatch(
-                            layer ->
-                                layer.file().profile().isEmpty()
-                                    && layer.layer().document().path().equals(document.path())))
+            .filter(document ->
+                layers.stream()
+                    .noneMatch(layer ->
+                        layer.file().profile().isEmpty()
+                            && layer.layer().document().path().equals(document.path())))
             .toList();
     return new SpringEnvironment(
         layers, others, imports, complete, variables, fixedProfiles, added, launched);

@@ -182,10 +182,9 @@ public final class SpringProperties {
         name ->
             variables
                 .ofPlaceholder(name, CANONICAL_NAME.matcher(name).matches())
-                .or(
-                    () ->
-                        Optional.ofNullable(properties.get(nameInFiles(name, writtenKeys)))
-                            .map(SpringProperty::value)));
+                .or(() ->
+                    Optional.ofNullable(properties.get(nameInFiles(name, writtenKeys)))
+                        .map(SpringProperty::value)));
   }
 
   /** Lists are not merged: the source with the highest precedence brings the whole list. */

@@ -42,12 +42,10 @@ final class BrokerFiles {
             .documents(file)
             .filter(document -> isBroker(document, file))
             .map(document -> new Node(file.path(), settings(document)))
-            .forEach(
-                node ->
-                    together
-                        .computeIfAbsent(
-                            file.path().replaceAll("\\d+", "#"), key -> new ArrayList<>())
-                        .add(node));
+            .forEach(node ->
+                together
+                    .computeIfAbsent(file.path().replaceAll("\\d+", "#"), key -> new ArrayList<>())
+                    .add(node));
       }
     }
     return together.values().stream().map(nodes -> cluster(nodes, modules)).toList();
@@ -123,11 +121,10 @@ final class BrokerFiles {
     }
     boolean temporary =
         nodes.stream()
-            .allMatch(
-                node ->
-                    LOG_FOLDERS.stream()
-                        .flatMap(key -> HostLists.text(node.settings(), key).stream())
-                        .anyMatch(folder -> folder.startsWith("/tmp/")));
+            .allMatch(node ->
+                LOG_FOLDERS.stream()
+                    .flatMap(key -> HostLists.text(node.settings(), key).stream())
+                    .anyMatch(folder -> folder.startsWith("/tmp/")));
     return temporary ? Optional.of("it stores its data under '/tmp'") : Optional.empty();
   }
 

@@ -71,11 +71,10 @@ final class BrokerImages {
       return tag.flatMap(KafkaVersion::parse).flatMap(KafkaVersion::ofConfluentPlatform);
     }
     return tag.filter(text -> isTaggedByKafka(container))
-        .map(
-            text -> {
-              Matcher scala = SCALA_IN_FRONT.matcher(text);
-              return scala.matches() ? scala.group(1) : text;
-            })
+        .map(text -> {
+          Matcher scala = SCALA_IN_FRONT.matcher(text);
+          return scala.matches() ? scala.group(1) : text;
+        })
         .flatMap(KafkaVersion::parse);
   }
 

@@ -27,17 +27,16 @@ public final class BrokerSettings {
   /** Returns the settings in {@code files} in their order. */
   public static List<Setting> in(Map<SourceFile, ConfigFile> files) {
     List<Setting> settings = new ArrayList<>();
-    files.forEach(
-        (file, content) -> {
-          if (file.matters()) {
-            content.documents().stream()
-                .filter(BrokerSettings::mayReachBrokers)
-                .flatMap(document -> document.entries().stream())
-                .filter(entry -> !ClientFileRoles.isOfFramework(entry.key()))
-                .flatMap(entry -> setting(entry).stream())
-                .forEach(settings::add);
-          }
-        });
+    files.forEach((file, content) -> {
+      if (file.matters()) {
+        content.documents().stream()
+            .filter(BrokerSettings::mayReachBrokers)
+            .flatMap(document -> document.entries().stream())
+            .filter(entry -> !ClientFileRoles.isOfFramework(entry.key()))
+            .flatMap(entry -> setting(entry).stream())
+            .forEach(settings::add);
+      }
+    });
     return settings;
   }
 

@@ -34,13 +34,10 @@ final class BrokerVariables {
     Map<String, Setting> settings = new LinkedHashMap<>();
     // Sorted, so that of two spellings of one key the same one always wins.
     new TreeMap<>(container.variables())
-        .forEach(
-            (variable, values) ->
-                key(variable, bitnami)
-                    .ifPresent(
-                        key ->
-                            settings.put(
-                                key, setting(key, variable, values, container.declaration()))));
+        .forEach((variable, values) ->
+            key(variable, bitnami)
+                .ifPresent(key ->
+                    settings.put(key, setting(key, variable, values, container.declaration()))));
     return settings;
   }
 

@@ -66,12 +66,11 @@ final class ChartValues {
     for (ConfigEntry entry : document.under(overridden)) {
       settings.add(setting(entry.key().substring(overridden.length() + 1), entry));
     }
-    CAMEL_CASE.forEach(
-        (name, key) ->
-            document
-                .find(CHART + "." + name)
-                .map(entry -> setting(key.key(), entry))
-                .ifPresent(settings::add));
+    CAMEL_CASE.forEach((name, key) ->
+        document
+            .find(CHART + "." + name)
+            .map(entry -> setting(key.key(), entry))
+            .ifPresent(settings::add));
     if (settings.isEmpty()) {
       return Optional.empty();
     }

@@ -33,12 +33,11 @@ public final class DevelopmentSigns {
             .filter(part -> Guess.DEVELOPMENT_CLUSTER_WORD.matches(part.toLowerCase(Locale.ROOT)))
             .findFirst()
             .map(part -> "its file is in folder '" + part + "'");
-    return folder.or(
-        () ->
-            names.stream()
-                .filter(DevelopmentSigns::hasWord)
-                .findFirst()
-                .map(name -> "it is called '" + name + "'"));
+    return folder.or(() ->
+        names.stream()
+            .filter(DevelopmentSigns::hasWord)
+            .findFirst()
+            .map(name -> "it is called '" + name + "'"));
   }
 
   private static boolean hasWord(String name) {

@@ -36,13 +36,12 @@ final class FactorEvidence {
         .flatMap(FactorEvidence::factors)
         .max(Comparator.comparingInt(FactorEvidence::number))
         .filter(setting -> number(setting) > count.number())
-        .map(
-            setting ->
-                new BrokerCount(
-                    number(setting),
-                    Precision.AT_LEAST,
-                    "%s implies %d brokers".formatted(setting.spelling(), number(setting)),
-                    Optional.of(setting.site())))
+        .map(setting ->
+            new BrokerCount(
+                number(setting),
+                Precision.AT_LEAST,
+                "%s implies %d brokers".formatted(setting.spelling(), number(setting)),
+                Optional.of(setting.site())))
         .orElse(count);
   }
 

@@ -74,10 +74,9 @@ final class HostLists {
       return areLocal(voters) ? Optional.empty() : Optional.of("voters " + voters);
     }
     return List.of(VOTERS, CONTROLLERS, ZOOKEEPER).stream()
-        .flatMap(
-            key ->
-                Optional.ofNullable(settings.get(key)).stream()
-                    .map(setting -> key + " " + setting.value().display().strip()))
+        .flatMap(key ->
+            Optional.ofNullable(settings.get(key)).stream()
+                .map(setting -> key + " " + setting.value().display().strip()))
         .findFirst();
   }
 

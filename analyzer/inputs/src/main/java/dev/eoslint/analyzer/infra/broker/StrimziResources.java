@@ -197,11 +197,10 @@ final class StrimziResources {
 
     List<Setting> settings(String parent) {
       return document.under(parent).stream()
-          .map(
-              entry -> {
-                String key = entry.key().substring(parent.length() + 1);
-                return setting(key, key, entry);
-              })
+          .map(entry -> {
+            String key = entry.key().substring(parent.length() + 1);
+            return setting(key, key, entry);
+          })
           .toList();
     }
 

@@ -66,10 +66,9 @@ public final class ComposeMerge {
   private static Stream<ConfigEntry> beaten(List<ConfigEntry> merged) {
     Set<String> subjects = merged.stream().map(ComposeMerge::subjectOf).collect(Collectors.toSet());
     return merged.stream()
-        .filter(
-            entry ->
-                (entry.key().startsWith(ENV_FILE + ".")
-                    && subjects.contains(ENVIRONMENT + entry.key().substring(ENV_FILE.length()))));
+        .filter(entry ->
+            (entry.key().startsWith(ENV_FILE + ".")
+                && subjects.contains(ENVIRONMENT + entry.key().substring(ENV_FILE.length()))));
   }
 
   private static boolean isOfEnvFile(ConfigEntry entry) {

@@ -68,14 +68,13 @@ public final class ComposeReader {
     return document.all("kind").isEmpty()
         && document.entries().stream()
             .map(ConfigEntry::key)
-            .anyMatch(
-                key ->
-                    key.startsWith("services.")
-                        && (key.endsWith(".image")
-                            || key.contains(".build")
-                            || key.endsWith(".extends.service")
-                            || key.endsWith(".deploy.replicas")
-                            || key.endsWith(".scale")));
+            .anyMatch(key ->
+                key.startsWith("services.")
+                    && (key.endsWith(".image")
+                        || key.contains(".build")
+                        || key.endsWith(".extends.service")
+                        || key.endsWith(".deploy.replicas")
+                        || key.endsWith(".scale")));
   }
 
   /**
@@ -117,11 +116,10 @@ public final class ComposeReader {
   /** Returns whether the {@code environment} of a service is all that configures its image. */
   public static boolean isConfiguredInline(ManifestView document, String name) {
     return service(document, name).entries().stream()
-        .noneMatch(
-            entry ->
-                OTHER_CONFIGURATION.contains(FlatKeys.firstName(entry.key()))
-                    || (FlatKeys.firstName(entry.key()).equals("volumes")
-                        && CONFIGURATION_PATH.matcher(entry.value()).find()));
+        .noneMatch(entry ->
+            OTHER_CONFIGURATION.contains(FlatKeys.firstName(entry.key()))
+                || (FlatKeys.firstName(entry.key()).equals("volumes")
+                    && CONFIGURATION_PATH.matcher(entry.value()).find()));
   }
 
   /** Returns the entries of a service in a document. */
@@ -296,13 +294,12 @@ public final class ComposeReader {
     }
     Set<String> folders = new LinkedHashSet<>();
     Optional<String> base = Folders.resolve(folder, context.orElse("."));
-    base.ifPresent(
-        start -> {
-          file.map(Folders::parent)
-              .flatMap(path -> Folders.resolve(start, path))
-              .ifPresent(folders::add);
-          folders.add(start);
-        });
+    base.ifPresent(start -> {
+      file.map(Folders::parent)
+          .flatMap(path -> Folders.resolve(start, path))
+          .ifPresent(folders::add);
+      folders.add(start);
+    });
     return List.copyOf(folders);
   }
 }

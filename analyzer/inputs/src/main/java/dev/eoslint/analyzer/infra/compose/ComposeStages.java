@@ -124,22 +124,20 @@ public final class ComposeStages {
     }
     return mainFile(part)
         .filter(main -> needsMainFile(source) || !commands.passesAlone(source))
-        .map(
-            main ->
-                needsMainFile(source)
-                    ? merged(part, List.of(main, part))
-                    : part.perhapsOverriding(main, containerOf(List.of(main, part))))
+        .map(main ->
+            needsMainFile(source)
+                ? merged(part, List.of(main, part))
+                : part.perhapsOverriding(main, containerOf(List.of(main, part))))
         .orElse(part);
   }
 
   /** Returns whether a file has a service without an image, with which it cannot run alone. */
   private boolean needsMainFile(String source) {
     return entries.keySet().stream()
-        .anyMatch(
-            each ->
-                each.rendering().source().equals(source)
-                    && !each.isComplete()
-                    && each.rendering().unrendered().isEmpty());
+        .anyMatch(each ->
+            each.rendering().source().equals(source)
+                && !each.isComplete()
+                && each.rendering().unrendered().isEmpty());
   }
 
   /** Merges the layers in their order. A later file of another stage is an environment itself. */

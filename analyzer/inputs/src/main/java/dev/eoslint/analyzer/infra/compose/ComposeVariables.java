@@ -53,11 +53,9 @@ public record ComposeVariables(
         String prefix = file.group(1) + ".env_file.";
         envFile
             .apply(entry.value())
-            .forEach(
-                each ->
-                    fromFiles.put(
-                        prefix + each.key(),
-                        interpolated(each, known).withKey(prefix + each.key())));
+            .forEach(each ->
+                fromFiles.put(
+                    prefix + each.key(), interpolated(each, known).withKey(prefix + each.key())));
       }
     }
     entries.addAll(fromFiles.values());
@@ -86,12 +84,11 @@ public record ComposeVariables(
     return entry.withValue(
         REFERENCE
             .matcher(entry.value())
-            .replaceAll(
-                reference ->
-                    Matcher.quoteReplacement(
-                        referenced(reference, known)
-                            .map(ConfigEntry::value)
-                            .orElse(reference.group()))));
+            .replaceAll(reference ->
+                Matcher.quoteReplacement(
+                    referenced(reference, known)
+                        .map(ConfigEntry::value)
+                        .orElse(reference.group()))));
   }
 
   private static Optional<ConfigEntry> referenced(

@@ -35,12 +35,10 @@ public final class AskedEnvironment {
   public boolean agreesWith(DeploymentEnvironment other, List<ApplicationModule> modules) {
     return environment.attachedSources().equals(other.attachedSources())
         && modules.stream()
-            .allMatch(
-                module ->
-                    activation(module) == other.of(module).activation()
-                        && attachedTo(module).equals(other.attachedTo(module))
-                        && reads.findTheSameIn(
-                            environment.variables(module), other.variables(module)))
+            .allMatch(module ->
+                activation(module) == other.of(module).activation()
+                    && attachedTo(module).equals(other.attachedTo(module))
+                    && reads.findTheSameIn(environment.variables(module), other.variables(module)))
         && conditions.values().stream()
             .allMatch(each -> each.test(environment) == each.test(other));
   }
@@ -86,9 +84,8 @@ public final class AskedEnvironment {
         List.of(module, file, name.pattern()),
         any ->
             any.of(module).unset().entrySet().stream()
-                .anyMatch(
-                    each ->
-                        each.getValue().contains(file) && name.matcher(each.getKey()).matches()));
+                .anyMatch(each ->
+                    each.getValue().contains(file) && name.matcher(each.getKey()).matches()));
   }
 
   /** Returns whether a file is attached to some environment, and gives nothing to this one. */

@@ -85,9 +85,8 @@ public final class DeploymentReader {
 
   private Map<ApplicationModule, List<Target>> targets(Map<Workload, ApplicationModule> matched) {
     Map<ApplicationModule, List<Workload>> running = new LinkedHashMap<>();
-    matched.forEach(
-        (workload, module) ->
-            running.computeIfAbsent(module, first -> new ArrayList<>()).add(workload));
+    matched.forEach((workload, module) ->
+        running.computeIfAbsent(module, first -> new ArrayList<>()).add(workload));
     Map<ApplicationModule, List<Target>> targets = new LinkedHashMap<>();
     Map<ApplicationModule, List<List<Target>>> ofUsers = new HashMap<>();
     for (ApplicationModule module :
@@ -155,9 +154,8 @@ public final class DeploymentReader {
   private List<Workload> withoutCode(List<Workload> workloads) {
     List<Workload> own =
         workloads.stream()
-            .filter(
-                workload ->
-                    !workload.containers().stream().allMatch(ModuleMatching::isInfrastructure))
+            .filter(workload ->
+                !workload.containers().stream().allMatch(ModuleMatching::isInfrastructure))
             .toList();
     long programs =
         own.stream()

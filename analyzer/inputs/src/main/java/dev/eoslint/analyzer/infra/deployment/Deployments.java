@@ -50,27 +50,24 @@ public record Deployments(
                 deploymentOnly.stream(),
                 everyEnvironment()
                     .flatMap(each -> each.attached().stream())
-                    .flatMap(
-                        file ->
-                            file.sources()
-                                .filter(
-                                    path -> file.folder().isEmpty() || !path.contains(RESOURCES))))
+                    .flatMap(file ->
+                        file.sources()
+                            .filter(path -> file.folder().isEmpty() || !path.contains(RESOURCES))))
             .collect(Collectors.toUnmodifiableSet());
     Map<ApplicationModule, Environment> firsts = new LinkedHashMap<>();
     environments.forEach((module, own) -> firsts.put(module, own.get(0)));
     Map<Slot, Map<ApplicationModule, Environment>> later = new LinkedHashMap<>();
-    environments.forEach(
-        (module, own) -> {
-          Map<String, Integer> ranks = new HashMap<>();
-          for (Environment each : own.subList(1, own.size())) {
-            String stage = Stages.stageWordOf(each.stage());
-            later
-                .computeIfAbsent(
-                    new Slot(stage, ranks.merge(stage, 1, Integer::sum)),
-                    any -> new LinkedHashMap<>(firsts))
-                .put(module, each);
-          }
-        });
+    environments.forEach((module, own) -> {
+      Map<String, Integer> ranks = new HashMap<>();
+      for (Environment each : own.subList(1, own.size())) {
+        String stage = Stages.stageWordOf(each.stage());
+        later
+            .computeIfAbsent(
+                new Slot(stage, ranks.merge(stage, 1, Integer::sum)),
+                any -> new LinkedHashMap<>(firsts))
+            .put(module, each);
+      }
+    });
     return Stream.concat(Stream.of(firsts), later.values().stream())
         .map(chosen -> new DeploymentEnvironment(chosen, sources))
         .toList();

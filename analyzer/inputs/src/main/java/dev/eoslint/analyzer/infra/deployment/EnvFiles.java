@@ -54,13 +54,12 @@ final class EnvFiles {
   /** Returns the document of a Compose file with the variables of its {@code .env} files. */
   ConfigDocument appliedTo(ConfigDocument compose, SourceFile file) {
     List<ConfigEntry> project = new ArrayList<>();
-    scripts.forEach(
-        (script, commands) ->
-            commands.stream()
-                .filter(command -> runsCompose(command, script, file))
-                .flatMap(command -> options(command, OPTION))
-                .flatMap(name -> fileNamedBy(script, name).stream())
-                .forEach(named -> project.addAll(entries(named))));
+    scripts.forEach((script, commands) ->
+        commands.stream()
+            .filter(command -> runsCompose(command, script, file))
+            .flatMap(command -> options(command, OPTION))
+            .flatMap(name -> fileNamedBy(script, name).stream())
+            .forEach(named -> project.addAll(entries(named))));
     if (project.isEmpty()) {
       project.addAll(entries(file.folder(), ".env"));
     }
@@ -82,19 +81,17 @@ final class EnvFiles {
   /** Returns the variables that scripts load before they start an application, by module. */
   Map<ApplicationModule, Map<String, List<Value>>> launched() {
     Map<ApplicationModule, Map<String, List<Value>>> launched = new LinkedHashMap<>();
-    scripts.forEach(
-        (script, commands) -> {
-          List<ApplicationModule> applications =
-              modules.applicationsIn(modules.owning(script.path()).root());
-          if (applications.size() == 1 && commands.stream().anyMatch(EnvFiles::launches)) {
-            Map<String, List<Value>> all =
-                launched.computeIfAbsent(applications.get(0), any -> new LinkedHashMap<>());
-            exportedBy(script, commands)
-                .forEach(
-                    (name, value) ->
-                        all.computeIfAbsent(name, any -> new ArrayList<>()).add(value));
-          }
-        });
+    scripts.forEach((script, commands) -> {
+      List<ApplicationModule> applications =
+          modules.applicationsIn(modules.owning(script.path()).root());
+      if (applications.size() == 1 && commands.stream().anyMatch(EnvFiles::launches)) {
+        Map<String, List<Value>> all =
+            launched.computeIfAbsent(applications.get(0), any -> new LinkedHashMap<>());
+        exportedBy(script, commands)
+            .forEach(
+                (name, value) -> all.computeIfAbsent(name, any -> new ArrayList<>()).add(value));
+      }
+    });
     return launched;
   }
 
@@ -129,9 +126,8 @@ final class EnvFiles {
   private static boolean isPlainSource(ShellCommand command) {
     return (command.words().contains("source") || command.words().contains("."))
         && command.words().stream()
-            .noneMatch(
-                word ->
-                    word.contains("export") || word.startsWith("<(") || word.startsWith(OPTION));
+            .noneMatch(word ->
+                word.contains("export") || word.startsWith("<(") || word.startsWith(OPTION));
   }
 
   private static boolean launches(ShellCommand command) {
@@ -180,12 +176,11 @@ final class EnvFiles {
   Stream<CoverageGap> gaps() {
     return read.values().stream()
         .flatMap(file -> file.notices().stream())
-        .map(
-            notice ->
-                new CoverageGap(
-                    notice.site(),
-                    CoverageGap.Kind.UNREADABLE_FILE,
-                    notice.message(),
-                    "Fix the file so that its variables are checked, or exclude it."));
+        .map(notice ->
+            new CoverageGap(
+                notice.site(),
+                CoverageGap.Kind.UNREADABLE_FILE,
+                notice.message(),
+                "Fix the file so that its variables are checked, or exclude it."));
   }
 }

@@ -41,34 +41,32 @@ record EnvironmentAssembly(
 
   List<Environment> of(ApplicationModule module, List<Target> targets) {
     return targets.stream()
-        .map(
-            target ->
-                new Environment(
-                    target.name(),
-                    target.stage(),
-                    target.source(),
-                    deployments(module, target, targets),
-                    variables(module, target),
-                    unset(module, target),
-                    files(module, target),
-                    activation(target, targets),
-                    target.workloads().stream()
-                        .filter(any -> target.inProduction())
-                        .flatMap(each -> each.rendering().unrendered().stream())
-                        .toList()))
+        .map(target ->
+            new Environment(
+                target.name(),
+                target.stage(),
+                target.source(),
+                deployments(module, target, targets),
+                variables(module, target),
+                unset(module, target),
+                files(module, target),
+                activation(target, targets),
+                target.workloads().stream()
+                    .filter(any -> target.inProduction())
+                    .flatMap(each -> each.rendering().unrendered().stream())
+                    .toList()))
         .toList();
   }
 
   private List<Deployment> deployments(ApplicationModule module, Target target, List<Target> all) {
     return target.workloads().stream()
         .filter(workload -> matched.containsKey(workload) || !target.stated().isEmpty())
-        .map(
-            workload ->
-                workload.asDeployment(
-                    Optional.of(module),
-                    target.inProduction()
-                        && !mayBeOfDeveloper(workload, target)
-                        && !hasTwin(workload, target, all)))
+        .map(workload ->
+            workload.asDeployment(
+                Optional.of(module),
+                target.inProduction()
+                    && !mayBeOfDeveloper(workload, target)
+                    && !hasTwin(workload, target, all)))
         .toList();
   }
 
@@ -92,11 +90,10 @@ record EnvironmentAssembly(
     return all.stream()
         .filter(other -> !other.equals(target) && other.stage().equals(target.stage()))
         .flatMap(other -> other.workloads().stream())
-        .anyMatch(
-            other ->
-                other.scope().equals(workload.scope())
-                    && !other.name().equals(workload.name())
-                    && textsOf(other).equals(textsOf(workload)));
+        .anyMatch(other ->
+            other.scope().equals(workload.scope())
+                && !other.name().equals(workload.name())
+                && textsOf(other).equals(textsOf(workload)));
   }
 
   private static Map<String, String> textsOf(Workload workload) {
@@ -112,9 +109,8 @@ record EnvironmentAssembly(
     if (!target.inProduction()) {
       launched
           .getOrDefault(module, Map.of())
-          .forEach(
-              (name, values) ->
-                  deployed.putIfAbsent(name, WorkloadVariables.withoutProof(name, values)));
+          .forEach((name, values) ->
+              deployed.putIfAbsent(name, WorkloadVariables.withoutProof(name, values)));
     } else if (target.workloads().get(0).platform() != Platform.COMPOSE) {
       deployed.put(SpringEnvironment.KUBERNETES_VARIABLE, Value.unknown());
     }
@@ -149,13 +145,12 @@ record EnvironmentAssembly(
     Stream<AttachedFile> mounted =
         containers(module, target.inProduction() ? target.workloads() : List.of()).stream()
             .filter(container -> !container.files().isEmpty())
-            .flatMap(
-                container ->
-                    new MountedConfiguration(
-                            container.workingFolder().or(() -> images.workingFolder(module)),
-                            served.importedConfigMap(module),
-                            images.mayNameLocations(module))
-                        .of(container));
+            .flatMap(container ->
+                new MountedConfiguration(
+                        container.workingFolder().or(() -> images.workingFolder(module)),
+                        served.importedConfigMap(module),
+                        images.mayNameLocations(module))
+                    .of(container));
     return Stream.of(
             mounted,
             served.of(module).stream(),
@@ -168,21 +163,19 @@ record EnvironmentAssembly(
   private static List<WorkloadContainer> containers(
       ApplicationModule module, List<Workload> workloads) {
     Comparator<WorkloadContainer> byName =
-        Comparator.comparing(
-            container ->
-                module.names().contains(container.name())
-                    || container
-                        .image()
-                        .map(ImageName::name)
-                        .filter(module.names()::contains)
-                        .isPresent());
+        Comparator.comparing(container ->
+            module.names().contains(container.name())
+                || container
+                    .image()
+                    .map(ImageName::name)
+                    .filter(module.names()::contains)
+                    .isPresent());
     return workloads.stream()
-        .flatMap(
-            workload ->
-                workload.containers().stream()
-                    .filter(container -> !ModuleMatching.isInfrastructure(container))
-                    .max(byName)
-                    .stream())
+        .flatMap(workload ->
+            workload.containers().stream()
+                .filter(container -> !ModuleMatching.isInfrastructure(container))
+                .max(byName)
+                .stream())
         .toList();
   }
 
@@ -199,13 +192,11 @@ record EnvironmentAssembly(
             && own.rendering().unrendered().isEmpty()
             && all.stream()
                 .flatMap(each -> each.workloads().stream())
-                .filter(
-                    other ->
-                        other.platform() == own.platform() && other.scope().equals(own.scope()))
+                .filter(other ->
+                    other.platform() == own.platform() && other.scope().equals(own.scope()))
                 .flatMap(other -> other.containers().stream())
-                .anyMatch(
-                    container ->
-                        container.variables().keySet().stream().anyMatch(ProfileActivation::isBy));
+                .anyMatch(container ->
+                    container.variables().keySet().stream().anyMatch(ProfileActivation::isBy));
     return complete ? ProfileActivation.COMPLETE : ProfileActivation.IF_NAMED;
   }
 }

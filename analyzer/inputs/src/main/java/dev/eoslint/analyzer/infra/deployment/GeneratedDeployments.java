@@ -50,15 +50,14 @@ final class GeneratedDeployments {
   private static Stream<Deployment> deployments(ConfigEntry replicas, Modules modules) {
     ApplicationModule module = modules.owning(replicas.site().file());
     return modules.deployedWith(module).stream()
-        .map(
-            part ->
-                new Deployment(
-                    module.names().stream().findFirst().orElse("."),
-                    "application",
-                    replicas.site(),
-                    Integer.parseInt(replicas.value().strip()),
-                    Deployment.Names.UNKNOWN,
-                    Optional.of(part),
-                    /* exact= */ true));
+        .map(part ->
+            new Deployment(
+                module.names().stream().findFirst().orElse("."),
+                "application",
+                replicas.site(),
+                Integer.parseInt(replicas.value().strip()),
+                Deployment.Names.UNKNOWN,
+                Optional.of(part),
+                /* exact= */ true));
   }
 }

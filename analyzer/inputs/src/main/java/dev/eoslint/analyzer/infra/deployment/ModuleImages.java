@@ -64,9 +64,8 @@ final class ModuleImages {
     this.modules = modules;
     this.manifests =
         running.stream()
-            .flatMap(
-                workload ->
-                    Stream.concat(Stream.of(workload.declaration()), workload.settingSites()))
+            .flatMap(workload ->
+                Stream.concat(Stream.of(workload.declaration()), workload.settingSites()))
             .map(Site::file)
             .collect(Collectors.toSet());
     Deferred<ModuleNames> moduleNames = new Deferred<>(() -> new ModuleNames(modules));
@@ -94,18 +93,16 @@ final class ModuleImages {
   List<Map<String, Value>> launches(
       ApplicationModule module, Target target, Map<String, Value> deployed) {
     return dockerfiles.getOrDefault(module, List.of()).stream()
-        .map(
-            file ->
-                Launch.variables(
-                    file.image(),
-                    target.workloads(),
-                    target.inProduction(),
-                    deployed,
-                    name -> filesSetting(name, module).anyMatch(path -> !manifests.contains(path)),
-                    file.image().starts("eval")
-                        || startScripts(file)
-                            .anyMatch(
-                                script -> script.withoutComments().mentions(EVALUATES_OPTIONS))))
+        .map(file ->
+            Launch.variables(
+                file.image(),
+                target.workloads(),
+                target.inProduction(),
+                deployed,
+                name -> filesSetting(name, module).anyMatch(path -> !manifests.contains(path)),
+                file.image().starts("eval")
+                    || startScripts(file)
+                        .anyMatch(script -> script.withoutComments().mentions(EVALUATES_OPTIONS))))
         .toList();
   }
 
@@ -135,15 +132,13 @@ final class ModuleImages {
 
   private Stream<CoverageGap> gapsInStartScripts(Dockerfile dockerfile) {
     return startScripts(dockerfile)
-        .flatMap(
-            script ->
-                IntStream.rangeClosed(1, script.lineCount())
-                    .mapToObj(
-                        line ->
-                            UnreadSettings.in(
-                                script.withoutComments().line(line),
-                                new Site(script.path(), line, 1, line, 1)))
-                    .flatMap(Optional::stream));
+        .flatMap(script ->
+            IntStream.rangeClosed(1, script.lineCount())
+                .mapToObj(line ->
+                    UnreadSettings.in(
+                        script.withoutComments().line(line),
+                        new Site(script.path(), line, 1, line, 1)))
+                .flatMap(Optional::stream));
   }
 
   private static boolean isForDevelopment(SourceFile file) {

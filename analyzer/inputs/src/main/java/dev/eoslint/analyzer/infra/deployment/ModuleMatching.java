@@ -111,11 +111,10 @@ final class ModuleMatching {
 
   private Optional<ApplicationModule> byBuildFolder(Workload workload) {
     return workload.build().stream()
-        .flatMap(
-            folder ->
-                DOCKER_FOLDERS.contains(Folders.name(folder))
-                    ? Stream.of(folder, Folders.parent(folder))
-                    : Stream.of(folder))
+        .flatMap(folder ->
+            DOCKER_FOLDERS.contains(Folders.name(folder))
+                ? Stream.of(folder, Folders.parent(folder))
+                : Stream.of(folder))
         .flatMap(folder -> moduleAt(folder).stream())
         .findFirst();
   }
@@ -125,10 +124,9 @@ final class ModuleMatching {
     return modules.withSources().stream()
         .filter(module -> module.root().equals(folder))
         .findFirst()
-        .or(
-            () ->
-                // A project of several modules is built from its root.
-                applications.size() == 1 ? applications.stream().findFirst() : Optional.empty());
+        .or(() ->
+            // A project of several modules is built from its root.
+            applications.size() == 1 ? applications.stream().findFirst() : Optional.empty());
   }
 
   private void byExclusion(List<Workload> workloads) {
@@ -142,26 +140,23 @@ final class ModuleMatching {
         .collect(Collectors.groupingBy(Workload::scope, LinkedHashMap::new, Collectors.toList()))
         .forEach(this::byChartName);
     Set<ApplicationModule> known = new HashSet<>();
-    matched.forEach(
-        (workload, module) -> {
-          if (workload.platform() != Platform.COMPOSE) {
-            known.add(module);
+    matched.forEach((workload, module) -> {
+      if (workload.platform() != Platform.COMPOSE) {
+        known.add(module);
+      }
+    });
+    byOnlyApplication(open, modules)
+        .forEach((application, nearby) -> {
+          if (!known.contains(application)) {
+            List<Workload> inside =
+                nearby.stream()
+                    .filter(workload ->
+                        !matched.containsKey(workload)
+                            && application.contains(workload.declaration().file()))
+                    .toList();
+            assignOnly(application, inside.isEmpty() ? nearby : inside);
           }
         });
-    byOnlyApplication(open, modules)
-        .forEach(
-            (application, nearby) -> {
-              if (!known.contains(application)) {
-                List<Workload> inside =
-                    nearby.stream()
-                        .filter(
-                            workload ->
-                                !matched.containsKey(workload)
-                                    && application.contains(workload.declaration().file()))
-                        .toList();
-                assignOnly(application, inside.isEmpty() ? nearby : inside);
-              }
-            });
   }
 
   /** Groups the workloads of projects that have a single application by that application. */

@@ -61,10 +61,9 @@ final class ModuleNames {
     List<String> projectNames =
         Stream.concat(
                 Stream.of(within)
-                    .filter(
-                        module ->
-                            module.root().isEmpty()
-                                || !modules.applicationsIn(module.root()).contains(module)),
+                    .filter(module ->
+                        module.root().isEmpty()
+                            || !modules.applicationsIn(module.root()).contains(module)),
                 modules.enclosing(within).stream())
             .flatMap(module -> module.names().stream())
             .map(ModuleNames::normalized)

@@ -28,16 +28,12 @@ record MountedConfiguration(
   Stream<AttachedFile> of(WorkloadContainer container) {
     return container.files().stream()
         .distinct()
-        .filter(
-            file ->
-                file.access() != MountedFile.Access.API
-                    || fetched.equals(Optional.of(file.folder())))
-        .map(
-            file ->
-                file.access() == MountedFile.Access.API
-                    ? new AttachedFile(file.name(), "", Loading.IMPORTED, file.content())
-                    : new AttachedFile(
-                        file.name(), file.folder(), loadingOf(file), file.content()));
+        .filter(file ->
+            file.access() != MountedFile.Access.API || fetched.equals(Optional.of(file.folder())))
+        .map(file ->
+            file.access() == MountedFile.Access.API
+                ? new AttachedFile(file.name(), "", Loading.IMPORTED, file.content())
+                : new AttachedFile(file.name(), file.folder(), loadingOf(file), file.content()));
   }
 
   private Loading loadingOf(MountedFile file) {

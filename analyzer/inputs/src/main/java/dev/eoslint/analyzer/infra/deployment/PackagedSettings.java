@@ -53,11 +53,9 @@ public final class PackagedSettings {
 
   private List<ConfigDocument> documents(List<SourceFile> own, List<String> active) {
     return own.stream()
-        .filter(
-            file ->
-                !Environments.isDevelopment(file.name())
-                    || active.stream()
-                        .anyMatch(profile -> file.name().contains("-" + profile + ".")))
+        .filter(file ->
+            !Environments.isDevelopment(file.name())
+                || active.stream().anyMatch(profile -> file.name().contains("-" + profile + ".")))
         .flatMap(files::documents)
         .toList();
   }
@@ -70,15 +68,11 @@ public final class PackagedSettings {
   private static Stream<String> texts(List<ConfigDocument> documents, String property) {
     return documents.stream()
         .flatMap(document -> document.entries().stream())
-        .filter(
-            entry ->
-                entry.key().startsWith("spring.")
-                    && SpringNames.same(property, entry.key().split("\\[", 2)[0]))
-        .map(
-            entry ->
-                Placeholders.parse(entry.value(), entry.site())
-                    .textByDefault()
-                    .orElse(entry.value()))
+        .filter(entry ->
+            entry.key().startsWith("spring.")
+                && SpringNames.same(property, entry.key().split("\\[", 2)[0]))
+        .map(entry ->
+            Placeholders.parse(entry.value(), entry.site()).textByDefault().orElse(entry.value()))
         .flatMap(list -> Stream.of(list.split(",")))
         .map(String::strip);
   }

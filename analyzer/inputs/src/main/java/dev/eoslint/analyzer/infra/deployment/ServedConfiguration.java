@@ -47,31 +47,26 @@ public final class ServedConfiguration {
     this.packaged = new PackagedSettings(files, modules);
     this.servers =
         modules.applications().stream()
-            .filter(
-                module ->
-                    packaged.texts(module, "spring.profiles.active").anyMatch("native"::equals))
-            .filter(
-                module ->
-                    packaged.texts(module, LOCATIONS).findAny().isPresent()
-                        || modules
-                            .dependenciesOf(module)
-                            .contains("org.springframework.cloud:spring-cloud-config-server"))
+            .filter(module ->
+                packaged.texts(module, "spring.profiles.active").anyMatch("native"::equals))
+            .filter(module ->
+                packaged.texts(module, LOCATIONS).findAny().isPresent()
+                    || modules
+                        .dependenciesOf(module)
+                        .contains("org.springframework.cloud:spring-cloud-config-server"))
             .toList();
   }
 
   /** Returns whether the folder of a client's server is in view, even if it has no file for it. */
   public boolean isInViewFor(ApplicationModule client) {
     return serverOf(client).stream()
-        .anyMatch(
-            server ->
-                foldersOf(server, nameOf(client)).stream()
-                    .anyMatch(
-                        folder ->
-                            all.stream()
-                                .anyMatch(
-                                    file ->
-                                        file.folder().equals(folder)
-                                            && !packaged.filesOf(server).contains(file))));
+        .anyMatch(server ->
+            foldersOf(server, nameOf(client)).stream()
+                .anyMatch(folder ->
+                    all.stream()
+                        .anyMatch(file ->
+                            file.folder().equals(folder)
+                                && !packaged.filesOf(server).contains(file))));
   }
 
   private Optional<ApplicationModule> serverOf(ApplicationModule client) {
@@ -95,10 +90,9 @@ public final class ServedConfiguration {
     Loading loading = imports(client, "configserver:") ? Loading.IMPORTED : Loading.ALWAYS;
     List<SourceFile> offered =
         all.stream()
-            .filter(
-                file ->
-                    !packaged.filesOf(server.get()).contains(file)
-                        && longer.stream().noneMatch(other -> isOf(other, file)))
+            .filter(file ->
+                !packaged.filesOf(server.get()).contains(file)
+                    && longer.stream().noneMatch(other -> isOf(other, file)))
             .toList();
     List<AttachedFile> served = new ArrayList<>();
     for (String folder : folders) {
@@ -123,11 +117,10 @@ public final class ServedConfiguration {
     return Stream.of(file.folder().split("/"))
         .filter(profile -> folder.replace(PROFILE, profile).equals(file.folder()))
         .findFirst()
-        .map(
-            profile ->
-                "application"
-                    + (folder.contains(PROFILE) && ending.startsWith(".") ? "-" + profile : "")
-                    + ending);
+        .map(profile ->
+            "application"
+                + (folder.contains(PROFILE) && ending.startsWith(".") ? "-" + profile : "")
+                + ending);
   }
 
   /** Returns the ConfigMap that Spring Cloud Kubernetes serves to a module. */
@@ -180,15 +173,13 @@ public final class ServedConfiguration {
         .stream()
             .map(each -> LOCATION.matcher(each.replace("{application}", client)))
             .filter(Matcher::matches)
-            .flatMap(
-                location ->
-                    (location.group(1).equals("file:")
-                            ? (locations.isEmpty()
-                                ? List.of(server.root())
-                                : Folders.upwardsFrom(server.root()))
-                            : List.of(Folders.child(server.root(), "src/main/resources")))
-                        .stream()
-                            .flatMap(base -> Folders.resolve(base, location.group(2)).stream()))
+            .flatMap(location ->
+                (location.group(1).equals("file:")
+                        ? (locations.isEmpty()
+                            ? List.of(server.root())
+                            : Folders.upwardsFrom(server.root()))
+                        : List.of(Folders.child(server.root(), "src/main/resources")))
+                    .stream().flatMap(base -> Folders.resolve(base, location.group(2)).stream()))
             .toList();
   }
 }

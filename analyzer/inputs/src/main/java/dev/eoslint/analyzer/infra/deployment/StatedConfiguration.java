@@ -52,10 +52,8 @@ final class StatedConfiguration {
   List<Target> over(ApplicationModule module, List<Target> found) {
     List<StatedFile> own =
         files.stream()
-            .filter(
-                file ->
-                    file.entry().covers(module)
-                        && reader.applicationsOf(file.entry()).contains(module))
+            .filter(file ->
+                file.entry().covers(module) && reader.applicationsOf(file.entry()).contains(module))
             .toList();
     if (own.isEmpty()) {
       return found;

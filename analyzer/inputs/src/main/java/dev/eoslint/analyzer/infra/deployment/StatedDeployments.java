@@ -24,12 +24,11 @@ public record StatedDeployments(List<RuntimeFacts.Instances> stated, Modules mod
   public List<Notice> notes() {
     return stated.stream()
         .filter(count -> modules.withSources().stream().noneMatch(module -> applies(count, module)))
-        .map(
-            count ->
-                new Notice(
-                    Notice.Level.NOTE,
-                    count.site(),
-                    "This entry of 'instances' matches no application's folder."))
+        .map(count ->
+            new Notice(
+                Notice.Level.NOTE,
+                count.site(),
+                "This entry of 'instances' matches no application's folder."))
         .toList();
   }
 
@@ -40,19 +39,17 @@ public record StatedDeployments(List<RuntimeFacts.Instances> stated, Modules mod
         .filter(count -> applies(count, module))
         .max(Comparator.comparingInt(count -> count.folder().length()))
         .stream()
-        .flatMap(
-            count ->
-                modules.deployedWith(module).stream()
-                    .map(
-                        part ->
-                            new Deployment(
-                                name,
-                                "application",
-                                count.site(),
-                                count.count(),
-                                Deployment.Names.UNKNOWN,
-                                Optional.of(part),
-                                /* exact= */ true)));
+        .flatMap(count ->
+            modules.deployedWith(module).stream()
+                .map(part ->
+                    new Deployment(
+                        name,
+                        "application",
+                        count.site(),
+                        count.count(),
+                        Deployment.Names.UNKNOWN,
+                        Optional.of(part),
+                        /* exact= */ true)));
   }
 
   /** A library runs as often as its users do, unless it is named itself. */

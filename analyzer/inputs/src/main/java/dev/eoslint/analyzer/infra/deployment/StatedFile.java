@@ -35,10 +35,9 @@ public record StatedFile(
   public Stream<Assignment> assignments() {
     return Stream.concat(
         variables.entrySet().stream()
-            .map(
-                each ->
-                    new Assignment(
-                        each.getKey(), each.getValue().display(), false, false, entry.site())),
+            .map(each ->
+                new Assignment(
+                    each.getKey(), each.getValue().display(), false, false, entry.site())),
         attached.stream()
             .flatMap(file -> file.content().entries())
             .map(each -> new Assignment(each.key(), each.value(), false, false, entry.site())));

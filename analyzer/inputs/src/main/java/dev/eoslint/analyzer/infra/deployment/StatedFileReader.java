@@ -56,34 +56,31 @@ final class StatedFileReader {
       contentOf(stated).ifPresent(content -> contents.put(stated, content));
     }
     List<StatedFile> read = new ArrayList<>();
-    contents.forEach(
-        (stated, content) ->
-            read.add(
-                isManifest(content)
-                    ? ofManifests(stated, content, beside(stated, contents))
-                    : ofSettings(stated, content)));
+    contents.forEach((stated, content) ->
+        read.add(
+            isManifest(content)
+                ? ofManifests(stated, content, beside(stated, contents))
+                : ofSettings(stated, content)));
     return read;
   }
 
   private static boolean isManifest(ConfigFile content) {
     return content.documents().stream()
-        .anyMatch(
-            each ->
-                each.find("kind").isPresent()
-                    && each.find("metadata.name").or(() -> each.find("apiVersion")).isPresent());
+        .anyMatch(each ->
+            each.find("kind").isPresent()
+                && each.find("metadata.name").or(() -> each.find("apiVersion")).isPresent());
   }
 
   /** Returns all manifests that are named for the same applications and environment. */
   private KubernetesReader beside(
       RuntimeFacts.Configuration stated, Map<RuntimeFacts.Configuration, ConfigFile> contents) {
     KubernetesReader all = KubernetesReader.ofManifests(files);
-    contents.forEach(
-        (other, content) -> {
-          if (other.folder().equals(stated.folder())
-              && other.environment().equals(stated.environment())) {
-            content.documents().forEach(all::add);
-          }
-        });
+    contents.forEach((other, content) -> {
+      if (other.folder().equals(stated.folder())
+          && other.environment().equals(stated.environment())) {
+        content.documents().forEach(all::add);
+      }
+    });
     return all;
   }
 
@@ -129,9 +126,8 @@ final class StatedFileReader {
         stated,
         WorkloadVariables.of(List.of(data), true),
         data.files().stream()
-            .flatMap(
-                file ->
-                    attached(file.name(), !SpringEnvironment.reads(file.name()), file.content()))
+            .flatMap(file ->
+                attached(file.name(), !SpringEnvironment.reads(file.name()), file.content()))
             .toList(),
         Map.of());
   }
@@ -197,20 +193,13 @@ final class StatedFileReader {
         .filter(entry -> entry.key().equals(key))
         .findFirst()
         .map(text -> files.embedded(key, text))
-        .orElseGet(
-            () ->
-                file.mapEntries(
-                    entries ->
-                        entries.stream()
-                            .filter(entry -> FlatKeys.isBelow(entry.key(), key))
-                            .map(
-                                entry ->
-                                    entry.withKey(
-                                        entry
-                                            .key()
-                                            .substring(key.length())
-                                            .replaceFirst("^\\.", "")))
-                            .toList()));
+        .orElseGet(() ->
+            file.mapEntries(entries ->
+                entries.stream()
+                    .filter(entry -> FlatKeys.isBelow(entry.key(), key))
+                    .map(entry ->
+                        entry.withKey(entry.key().substring(key.length()).replaceFirst("^\\.", "")))
+                    .toList()));
   }
 
   /** Platforms list variables as items with a name and a value, or as NAME=VALUE. */
@@ -223,13 +212,12 @@ final class StatedFileReader {
       }
     }
     return entries.stream()
-        .map(
-            entry -> {
-              String[] pair = entry.value().split("=", 2);
-              return pair.length == 2 && ITEM.matcher(entry.key()).matches()
-                  ? entry.withKey(pair[0]).withValue(pair[1])
-                  : entry.withKey(names.getOrDefault(entry.key(), entry.key()));
-            })
+        .map(entry -> {
+          String[] pair = entry.value().split("=", 2);
+          return pair.length == 2 && ITEM.matcher(entry.key()).matches()
+              ? entry.withKey(pair[0]).withValue(pair[1])
+              : entry.withKey(names.getOrDefault(entry.key(), entry.key()));
+        })
         .toList();
   }
 

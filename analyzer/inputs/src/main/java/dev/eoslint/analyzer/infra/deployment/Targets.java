@@ -98,13 +98,12 @@ record Targets(ApplicationModule module, List<Workload> all) {
     Map<String, Long> counts =
         targets.stream().collect(Collectors.groupingBy(Target::name, Collectors.counting()));
     return targets.stream()
-        .map(
-            each ->
-                counts.getOrDefault(each.name(), 1L) == 1 || each.workloads().isEmpty()
-                    ? each
-                    : each.named(
-                        "%s (%s)".formatted(each.name(), detail.apply(each.workloads().get(0))),
-                        each.stage()))
+        .map(each ->
+            counts.getOrDefault(each.name(), 1L) == 1 || each.workloads().isEmpty()
+                ? each
+                : each.named(
+                    "%s (%s)".formatted(each.name(), detail.apply(each.workloads().get(0))),
+                    each.stage()))
         .toList();
   }
 
@@ -144,18 +143,16 @@ record Targets(ApplicationModule module, List<Workload> all) {
     boolean besideProduction =
         workload.platform() == Platform.HELM
             && all.stream()
-                .anyMatch(
-                    other ->
-                        other.scope().equals(workload.scope())
-                            && Environments.isProduction(stageOf(other)));
+                .anyMatch(other ->
+                    other.scope().equals(workload.scope())
+                        && Environments.isProduction(stageOf(other)));
     return stageOf(workload).isEmpty()
         && all.stream()
-            .anyMatch(
-                base ->
-                    buildsOn(workload, base)
-                        && (besideProduction || !stageOf(base).isEmpty())
-                        && base.containers().equals(workload.containers())
-                        && base.instances().equals(workload.instances()));
+            .anyMatch(base ->
+                buildsOn(workload, base)
+                    && (besideProduction || !stageOf(base).isEmpty())
+                    && base.containers().equals(workload.containers())
+                    && base.instances().equals(workload.instances()));
   }
 
   /**
@@ -180,9 +177,8 @@ record Targets(ApplicationModule module, List<Workload> all) {
   /** Beside a deployment for production, it scales the application only to try that out. */
   private boolean isScaledAndAlone(Workload service) {
     return all.stream()
-            .anyMatch(
-                other ->
-                    other.rendering().equals(service.rendering()) && other.count().number() > 1)
+            .anyMatch(other ->
+                other.rendering().equals(service.rendering()) && other.count().number() > 1)
         && all.stream().noneMatch(other -> Environments.isProduction(stageOf(other)));
   }
 
@@ -191,11 +187,10 @@ record Targets(ApplicationModule module, List<Workload> all) {
     String namespace = workload.rendering().namespace();
     Stream<String> ofNamespace =
         Stream.of(namespace)
-            .filter(
-                any ->
-                    all.stream()
-                        .map(other -> other.rendering().namespace())
-                        .anyMatch(other -> !other.isEmpty() && !other.equals(namespace)))
+            .filter(any ->
+                all.stream()
+                    .map(other -> other.rendering().namespace())
+                    .anyMatch(other -> !other.isEmpty() && !other.equals(namespace)))
             .map(this::nameIn);
     return Stream.concat(segmentsOf(workload), ofNamespace)
         .filter(name -> Environments.isStage(name.replaceAll("\\d", "")))

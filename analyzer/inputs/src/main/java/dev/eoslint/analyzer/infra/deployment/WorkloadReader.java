@@ -140,39 +140,34 @@ final class WorkloadReader {
         ComposeReader.view(envFiles.appliedTo(extensions.appliedTo(document), file));
     boolean overridden =
         files.ofKind(FileKind.YAML).stream()
-            .anyMatch(
-                other ->
-                    other.folder().equals(file.folder())
-                        && other.name().contains("compose.override."));
+            .anyMatch(other ->
+                other.folder().equals(file.folder()) && other.name().contains("compose.override."));
     ComposeReader.services(compose, file.path())
-        .forEach(
-            service ->
-                addContainers(
-                    service,
-                    "",
-                    ComposeReader.profiles(compose, service.name()),
-                    !overridden && ComposeReader.isConfiguredInline(compose, service.name())));
+        .forEach(service ->
+            addContainers(
+                service,
+                "",
+                ComposeReader.profiles(compose, service.name()),
+                !overridden && ComposeReader.isConfiguredInline(compose, service.name())));
     return compose;
   }
 
   private void addContainers(
       Workload workload, String reading, List<String> profiles, boolean configuredInline) {
     workload.containers().stream()
-        .map(
-            container ->
-                DeployedContainer.of(workload, container, reading, profiles, configuredInline))
+        .map(container ->
+            DeployedContainer.of(workload, container, reading, profiles, configuredInline))
         .forEach(containers::add);
   }
 
   /** Returns the deployment files that cannot be read. */
   List<CoverageGap> gaps() {
     return files.ofKind(FileKind.YAML).stream()
-        .map(
-            file ->
-                Optional.of(file)
-                    .filter(this::describesDeployment)
-                    .flatMap(this::gap)
-                    .or(() -> ManifestSlips.in(files.text(file))))
+        .map(file ->
+            Optional.of(file)
+                .filter(this::describesDeployment)
+                .flatMap(this::gap)
+                .or(() -> ManifestSlips.in(files.text(file))))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -193,14 +188,13 @@ final class WorkloadReader {
         .flatMap(content -> content.notices().stream())
         .filter(notice -> notice.level() == Notice.Level.INCOMPLETE)
         .findFirst()
-        .map(
-            notice ->
-                new CoverageGap(
-                    notice.site(),
-                    CoverageGap.Kind.UNREADABLE_FILE,
-                    notice.message(),
-                    "Fix the file so that its replicas and environment are checked, or exclude"
-                        + " it."));
+        .map(notice ->
+            new CoverageGap(
+                notice.site(),
+                CoverageGap.Kind.UNREADABLE_FILE,
+                notice.message(),
+                "Fix the file so that its replicas and environment are checked, or exclude"
+                    + " it."));
   }
 
   private boolean mayBeManifest(SourceFile file) {

@@ -27,22 +27,20 @@ final class WorkloadVariables {
     Map<String, Value> variables =
         agreed(
             containers.stream()
-                .map(
-                    container -> {
-                      Map<String, Value> own = new HashMap<>();
-                      // A fixed host name holds for as many containers as anybody starts from the
-                      // file.
-                      container
-                          .variables()
-                          .forEach(
-                              (name, values) ->
-                                  own.put(
-                                      name,
-                                      inProduction || name.equals(HOST_NAME)
-                                          ? agreed(name, values, true)
-                                          : withoutProof(name, values)));
-                      return own;
-                    })
+                .map(container -> {
+                  Map<String, Value> own = new HashMap<>();
+                  // A fixed host name holds for as many containers as anybody starts from the
+                  // file.
+                  container
+                      .variables()
+                      .forEach((name, values) ->
+                          own.put(
+                              name,
+                              inProduction || name.equals(HOST_NAME)
+                                  ? agreed(name, values, true)
+                                  : withoutProof(name, values)));
+                  return own;
+                })
                 .toList());
     if (containers.size() > 1) {
       // Services with different host names are told apart by them.
@@ -64,11 +62,10 @@ final class WorkloadVariables {
             entry -> variables.put(entry.key(), Placeholders.parse(entry.value(), entry.site())));
     variables.putAll(of(containers, false));
     variables.remove(HOST_NAME);
-    variables.replaceAll(
-        (name, value) ->
-            value.hasPart(Value.PerInstance.class) || value.hasPart(Value.Random.class)
-                ? value
-                : unknown(name, value));
+    variables.replaceAll((name, value) ->
+        value.hasPart(Value.PerInstance.class) || value.hasPart(Value.Random.class)
+            ? value
+            : unknown(name, value));
     return variables;
   }
 
@@ -86,15 +83,12 @@ final class WorkloadVariables {
   /** Returns what holds whichever of these sets of variables the application gets. */
   static Map<String, Value> agreed(List<Map<String, Value>> alternatives) {
     Map<String, List<Value>> byName = new HashMap<>();
-    alternatives.forEach(
-        each ->
-            each.forEach(
-                (name, value) ->
-                    byName.computeIfAbsent(name, first -> new ArrayList<>()).add(value)));
+    alternatives.forEach(each ->
+        each.forEach(
+            (name, value) -> byName.computeIfAbsent(name, first -> new ArrayList<>()).add(value)));
     Map<String, Value> agreed = new HashMap<>();
-    byName.forEach(
-        (name, values) ->
-            agreed.put(name, agreed(name, values, values.size() == alternatives.size())));
+    byName.forEach((name, values) ->
+        agreed.put(name, agreed(name, values, values.size() == alternatives.size())));
     return agreed;
   }
 
@@ -103,11 +97,10 @@ final class WorkloadVariables {
     return values.stream()
         .filter(value -> value.hasPart(Value.PerInstance.class))
         .findFirst()
-        .orElseGet(
-            () ->
-                setByAll && values.stream().allMatch(first::sameMeaning)
-                    ? first
-                    : unknown(name, first));
+        .orElseGet(() ->
+            setByAll && values.stream().allMatch(first::sameMeaning)
+                ? first
+                : unknown(name, first));
   }
 
   private static Value unknown(String name, Value value) {

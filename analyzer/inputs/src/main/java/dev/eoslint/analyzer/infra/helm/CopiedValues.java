@@ -34,13 +34,12 @@ record CopiedValues(HelmTemplate template) {
         lines.add(
             valuesOf(copy, place).stream()
                 .findFirst()
-                .map(
-                    first ->
-                        " ".repeat(Integer.parseInt(copy.group(3)))
-                            + (first.key().startsWith("[") ? "- " : "")
-                            + MARK
-                            + ": "
-                            + copy.group())
+                .map(first ->
+                    " ".repeat(Integer.parseInt(copy.group(3)))
+                        + (first.key().startsWith("[") ? "- " : "")
+                        + MARK
+                        + ": "
+                        + copy.group())
                 .orElse(""));
       } else {
         lines.add(text.line(number));
@@ -60,12 +59,11 @@ record CopiedValues(HelmTemplate template) {
       return Stream.of(entry);
     }
     return valuesOf(copy, entry.keySite()).stream()
-        .map(
-            value ->
-                value.withKey(
-                    (entry.key() + value.key())
-                        .replace("]." + MARK + "[", "_")
-                        .replace(MARK + ".", "")));
+        .map(value ->
+            value.withKey(
+                (entry.key() + value.key())
+                    .replace("]." + MARK + "[", "_")
+                    .replace(MARK + ".", "")));
   }
 
   private List<ConfigEntry> valuesOf(Matcher copy, Site place) {

@@ -123,27 +123,25 @@ public final class HelmReader {
             .filter(text -> ManifestScan.mayMatter(text))
             .toList();
     valuesOf(chart)
-        .forEach(
-            (rendering, values) -> {
-              KubernetesReader reader =
-                  KubernetesReader.ofChart(
-                      new KubernetesReader.Chart(
-                          chart.folder(), chart.name(), HelmVariables.of(values)),
-                      rendering,
-                      files);
-              for (SourceText written : templates) {
-                SourceText text = new CopiedValues(new HelmTemplate(written, values)).marked();
-                HelmTemplate template = new HelmTemplate(text, values);
-                parsed
-                    .computeIfAbsent(
-                        List.of(text.path(), text.content()),
-                        first -> ConfigReaders.yaml().read(text))
-                    .mapEntries(new CopiedValues(template)::addedTo)
-                    .documents()
-                    .forEach(document -> reader.add(ManifestView.of(document, template)));
-              }
-              readings.add(reader.workloads());
-            });
+        .forEach((rendering, values) -> {
+          KubernetesReader reader =
+              KubernetesReader.ofChart(
+                  new KubernetesReader.Chart(
+                      chart.folder(), chart.name(), HelmVariables.of(values)),
+                  rendering,
+                  files);
+          for (SourceText written : templates) {
+            SourceText text = new CopiedValues(new HelmTemplate(written, values)).marked();
+            HelmTemplate template = new HelmTemplate(text, values);
+            parsed
+                .computeIfAbsent(
+                    List.of(text.path(), text.content()), first -> ConfigReaders.yaml().read(text))
+                .mapEntries(new CopiedValues(template)::addedTo)
+                .documents()
+                .forEach(document -> reader.add(ManifestView.of(document, template)));
+          }
+          readings.add(reader.workloads());
+        });
     return readings;
   }
 
@@ -154,14 +152,13 @@ public final class HelmReader {
     HelmValues own = chart.values().flatMap(files::read).map(none::overriddenBy).orElse(none);
     for (HelmChart above : charts.values()) {
       keyIn(above, chart)
-          .ifPresent(
-              key ->
-                  addReadings(
-                      above,
-                      own,
-                      Set.of(chart.defaultsPath()),
-                      (values, file) -> values.overriddenBelow(key, file),
-                      all));
+          .ifPresent(key ->
+              addReadings(
+                  above,
+                  own,
+                  Set.of(chart.defaultsPath()),
+                  (values, file) -> values.overriddenBelow(key, file),
+                  all));
     }
     return all;
   }
@@ -204,21 +201,17 @@ public final class HelmReader {
     return files.file(Folders.child(umbrella.folder(), CHART_FILE)).stream()
         .filter(any -> !umbrella.equals(part))
         .flatMap(files::documents)
-        .flatMap(
-            document ->
-                ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.PROPERTIES))
-                    .items("dependencies")
-                    .stream())
-        .filter(
-            each ->
-                inside
-                    ? each.written("name").equals(Optional.of(part.name()))
-                    : each.written("repository")
-                        .flatMap(
-                            url ->
-                                Folders.resolve(
-                                    umbrella.folder(), url.replaceFirst("^file://", "")))
-                        .equals(Optional.of(part.folder())))
+        .flatMap(document ->
+            ManifestView.of(document, EntryValues.asWritten(PlaceholderSyntax.PROPERTIES))
+                .items("dependencies")
+                .stream())
+        .filter(each ->
+            inside
+                ? each.written("name").equals(Optional.of(part.name()))
+                : each.written("repository")
+                    .flatMap(
+                        url -> Folders.resolve(umbrella.folder(), url.replaceFirst("^file://", "")))
+                    .equals(Optional.of(part.folder())))
         .map(each -> each.written("alias").orElse(part.name()))
         .findFirst()
         .or(() -> Optional.of(part.name()).filter(any -> inside));

@@ -104,14 +104,11 @@ final class HelmTemplate implements EntryValues {
     return value
         .text()
         .filter(text -> text.contains("$(") && !variables.equals(PropertyLookup.NONE))
-        .flatMap(
-            text ->
-                value
-                    .innermostOrigin()
-                    .map(
-                        site ->
-                            Placeholders.resolve(
-                                text, site, PlaceholderSyntax.PROPERTIES, variables)))
+        .flatMap(text ->
+            value
+                .innermostOrigin()
+                .map(site ->
+                    Placeholders.resolve(text, site, PlaceholderSyntax.PROPERTIES, variables)))
         .orElse(value);
   }
 
@@ -136,12 +133,11 @@ final class HelmTemplate implements EntryValues {
   String filled(ConfigEntry entry, UnaryOperator<String> standIn) {
     return ACTION
         .matcher(entry.value())
-        .replaceAll(
-            action ->
-                Matcher.quoteReplacement(
-                    value(entry.withValue(action.group()), PropertyLookup.NONE)
-                        .textByDefault()
-                        .orElseGet(() -> standIn.apply(action.group()))));
+        .replaceAll(action ->
+            Matcher.quoteReplacement(
+                value(entry.withValue(action.group()), PropertyLookup.NONE)
+                    .textByDefault()
+                    .orElseGet(() -> standIn.apply(action.group()))));
   }
 
   private static String dotInside(TemplateBlocks.Branch branch, String dot) {

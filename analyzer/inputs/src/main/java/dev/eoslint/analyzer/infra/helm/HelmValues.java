@@ -65,12 +65,11 @@ final class HelmValues {
             .collect(Collectors.toSet());
     merged
         .values()
-        .removeIf(
-            old ->
-                lists.contains(old.key().split("\\[", 2)[0])
-                    || (old.value().isEmpty()
-                        && overriding.stream()
-                            .anyMatch(entry -> FlatKeys.isBelow(entry.key(), old.key()))));
+        .removeIf(old ->
+            lists.contains(old.key().split("\\[", 2)[0])
+                || (old.value().isEmpty()
+                    && overriding.stream()
+                        .anyMatch(entry -> FlatKeys.isBelow(entry.key(), old.key()))));
     for (ConfigEntry entry : overriding) {
       if (removes(entry)) {
         merged.keySet().removeIf(key -> FlatKeys.isBelow(key, entry.key()));

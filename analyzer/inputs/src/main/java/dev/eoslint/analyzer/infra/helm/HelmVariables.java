@@ -27,16 +27,15 @@ final class HelmVariables {
     Map<String, Value> variables = new LinkedHashMap<>();
     values
         .entries()
-        .forEach(
-            (key, entry) -> {
-              Matcher item = LIST_ITEM.matcher(key);
-              Matcher pair = MAP_ENTRY.matcher(key);
-              if (item.matches()) {
-                variables.put(entry.value(), itemValue(item.group(1), entry, values));
-              } else if (pair.matches()) {
-                variables.put(pair.group(1), Value.known(entry.value(), entry.site()));
-              }
-            });
+        .forEach((key, entry) -> {
+          Matcher item = LIST_ITEM.matcher(key);
+          Matcher pair = MAP_ENTRY.matcher(key);
+          if (item.matches()) {
+            variables.put(entry.value(), itemValue(item.group(1), entry, values));
+          } else if (pair.matches()) {
+            variables.put(pair.group(1), Value.known(entry.value(), entry.site()));
+          }
+        });
     return variables;
   }
 

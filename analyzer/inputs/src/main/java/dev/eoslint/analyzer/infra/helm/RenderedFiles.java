@@ -48,15 +48,12 @@ record RenderedFiles(HelmTemplate template, ConfigurationFiles files) {
       if (template.presence(place) != EntryValues.Presence.ABSENT) {
         ConfigFile part =
             included(entry.key(), output.group(1), place)
-                .orElseGet(
-                    () ->
-                        new ConfigFile(
-                            List.of(),
-                            List.of(
-                                new Notice(
-                                    Notice.Level.INCOMPLETE,
-                                    place,
-                                    "This action is not rendered."))));
+                .orElseGet(() ->
+                    new ConfigFile(
+                        List.of(),
+                        List.of(
+                            new Notice(
+                                Notice.Level.INCOMPLETE, place, "This action is not rendered."))));
         documents.addAll(part.documents());
         notices.addAll(part.notices());
       }
@@ -69,23 +66,18 @@ record RenderedFiles(HelmTemplate template, ConfigurationFiles files) {
     if (path.find()) {
       String chart = place.file().substring(0, place.file().lastIndexOf("templates/"));
       return Optional.of(path.group(1))
-          .flatMap(
-              named ->
-                  named.startsWith("\"")
-                      ? Optional.of(named.replace("\"", ""))
-                      : template
-                          .values()
-                          .find(template.absolute(named, place))
-                          .flatMap(Value::text))
+          .flatMap(named ->
+              named.startsWith("\"")
+                  ? Optional.of(named.replace("\"", ""))
+                  : template.values().find(template.absolute(named, place)).flatMap(Value::text))
           .flatMap(named -> files.file(chart + named))
-          .flatMap(
-              file ->
-                  files
-                      .read(file)
-                      .map(
-                          new RenderedFiles(
-                                  new HelmTemplate(files.text(file), template.values()), files)
-                              ::rendered));
+          .flatMap(file ->
+              files
+                  .read(file)
+                  .map(
+                      new RenderedFiles(
+                              new HelmTemplate(files.text(file), template.values()), files)
+                          ::rendered));
     }
     return valueOf(action, place).map(value -> rendered(files.embedded(name, value)));
   }
@@ -93,24 +85,21 @@ record RenderedFiles(HelmTemplate template, ConfigurationFiles files) {
   private Optional<ConfigEntry> valueOf(String action, Site place) {
     return Optional.of(VALUE.matcher(action))
         .filter(Matcher::lookingAt)
-        .flatMap(
-            name ->
-                template.values().at(template.absolute(name.group(1), place)).stream()
-                    .filter(value -> value.key().isEmpty())
-                    .findFirst());
+        .flatMap(name ->
+            template.values().at(template.absolute(name.group(1), place)).stream()
+                .filter(value -> value.key().isEmpty())
+                .findFirst());
   }
 
   private ConfigFile rendered(ConfigFile written) {
-    return written.mapEntries(
-        entries ->
-            new CopiedValues(template)
-                .addedTo(entries).stream()
-                    .filter(
-                        entry ->
-                            !entry.key().startsWith("{{")
-                                && template.presence(entry) != EntryValues.Presence.ABSENT)
-                    .map(this::filled)
-                    .toList());
+    return written.mapEntries(entries ->
+        new CopiedValues(template)
+            .addedTo(entries).stream()
+                .filter(entry ->
+                    !entry.key().startsWith("{{")
+                        && template.presence(entry) != EntryValues.Presence.ABSENT)
+                .map(this::filled)
+                .toList());
   }
 
   /** An action that is left in a value makes it unknown. */

@@ -112,12 +112,11 @@ record RepeatedEntries(HelmTemplate template) {
     return Optional.of(OUTPUT.matcher(action))
         .filter(Matcher::matches)
         .map(name -> scope.get(name.group(1)))
-        .map(
-            value ->
-                action.contains("b64enc")
-                    ? value.withValue(
-                        Base64.getEncoder()
-                            .encodeToString(value.value().getBytes(StandardCharsets.UTF_8)))
-                    : value);
+        .map(value ->
+            action.contains("b64enc")
+                ? value.withValue(
+                    Base64.getEncoder()
+                        .encodeToString(value.value().getBytes(StandardCharsets.UTF_8)))
+                : value);
   }
 }

@@ -79,13 +79,11 @@ final class ValuesFiles {
   static List<SourceFile> layersUpTo(SourceFile file, List<SourceFile> all) {
     Set<String> scope = scopeOf(file);
     return all.stream()
-        .filter(
-            other ->
-                other.equals(file)
-                    || (scope.containsAll(scopeOf(other)) && !scope.equals(scopeOf(other))))
-        .filter(
-            other ->
-                !Environments.isProduction(other.path()) || Environments.isProduction(file.path()))
+        .filter(other ->
+            other.equals(file)
+                || (scope.containsAll(scopeOf(other)) && !scope.equals(scopeOf(other))))
+        .filter(other ->
+            !Environments.isProduction(other.path()) || Environments.isProduction(file.path()))
         .sorted(Comparator.comparingInt(other -> scopeOf(other).size()))
         .toList();
   }

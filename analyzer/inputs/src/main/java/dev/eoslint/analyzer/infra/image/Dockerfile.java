@@ -73,9 +73,8 @@ public record Dockerfile(Image image, List<CoverageGap> gaps) {
         Image.argumentsOf(text).stream()
             .map(Text::written)
             .filter(word -> !word.startsWith("--"))
-            .map(
-                word ->
-                    global.expanded(word, text.site()).text().orElse(word).toLowerCase(Locale.ROOT))
+            .map(word ->
+                global.expanded(word, text.site()).text().orElse(word).toLowerCase(Locale.ROOT))
             .toList();
     String base = words.isEmpty() ? "" : words.get(0);
     Image earlier = stages.get(base);

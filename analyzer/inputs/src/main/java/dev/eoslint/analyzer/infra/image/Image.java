@@ -191,11 +191,10 @@ public final class Image {
         name ->
             visible(name)
                 .map(Variable::value)
-                .or(
-                    () ->
-                        InstanceUniqueNames.isInstanceUnique(name)
-                            ? Optional.of(Value.known("", site))
-                            : Optional.empty()));
+                .or(() ->
+                    InstanceUniqueNames.isInstanceUnique(name)
+                        ? Optional.of(Value.known("", site))
+                        : Optional.empty()));
   }
 
   private Variable variable(Text value, Site site) {
@@ -212,9 +211,8 @@ public final class Image {
     return Expansion.onlyVariable(piece.written())
         .flatMap(this::visible)
         .map(Variable::words)
-        .orElseGet(
-            () ->
-                List.of(Word.of(piece.written(), value -> expanded(quote + value, piece.site()))));
+        .orElseGet(() ->
+            List.of(Word.of(piece.written(), value -> expanded(quote + value, piece.site()))));
   }
 
   private Optional<Variable> visible(String name) {

@@ -75,13 +75,12 @@ public final class Launch {
       Predicate<String> maybeSet,
       boolean evaluates) {
     Map<String, Value> all = new Launch(image, workloads, inProduction, deployed, maybeSet).run();
-    all.replaceAll(
-        (name, value) ->
-            evaluates
-                    && name.contains(".")
-                    && value.text().filter(ONLY_FOR_SHELL.asPredicate()).isPresent()
-                ? unknown(name, value)
-                : value);
+    all.replaceAll((name, value) ->
+        evaluates
+                && name.contains(".")
+                && value.text().filter(ONLY_FOR_SHELL.asPredicate()).isPresent()
+            ? unknown(name, value)
+            : value);
     return Map.copyOf(all);
   }
 
@@ -134,11 +133,10 @@ public final class Launch {
           .flatMap(each -> each.containers().stream())
           .filter(container -> container.replaced() == WorkloadContainer.Replaced.ARGUMENTS)
           .flatMap(container -> container.options().stream())
-          .forEach(
-              name -> {
-                deployed.remove(name);
-                variables.remove(name);
-              });
+          .forEach(name -> {
+            deployed.remove(name);
+            variables.remove(name);
+          });
     }
   }
 
@@ -238,16 +236,15 @@ public final class Launch {
   private List<Word> expanded(String written, String quote, Site site) {
     return Expansion.onlyVariable(written)
         .map(this::wordsOf)
-        .orElseGet(
-            () ->
-                List.of(
-                    Word.of(
-                        written,
-                        value ->
-                            Expansion.byShell(
-                                Value.known(quote + value, site),
-                                site,
-                                name -> Optional.ofNullable(variables.get(name))))));
+        .orElseGet(() ->
+            List.of(
+                Word.of(
+                    written,
+                    value ->
+                        Expansion.byShell(
+                            Value.known(quote + value, site),
+                            site,
+                            name -> Optional.ofNullable(variables.get(name))))));
   }
 
   private List<Word> wordsOf(String name) {

@@ -24,13 +24,12 @@ public final class UnreadSettings {
         .results()
         .findFirst()
         .map(MatchResult::group)
-        .map(
-            setting ->
-                new CoverageGap(
-                    site,
-                    CoverageGap.Kind.UNKNOWN_SETTING,
-                    "The image may set '%s' here, in shell code that is not followed."
-                        .formatted(setting),
-                    "Set it with ENV or in the application's own files, so that it is checked."));
+        .map(setting ->
+            new CoverageGap(
+                site,
+                CoverageGap.Kind.UNKNOWN_SETTING,
+                "The image may set '%s' here, in shell code that is not followed."
+                    .formatted(setting),
+                "Set it with ENV or in the application's own files, so that it is checked."));
   }
 }

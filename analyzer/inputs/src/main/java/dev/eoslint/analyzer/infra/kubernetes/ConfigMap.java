@@ -58,10 +58,9 @@ record ConfigMap(ManifestView manifest) {
    */
   void setVariable(String name, ConfigEntry entry, ContainerVariables variables) {
     decoded(entry)
-        .filter(
-            text ->
-                !isGenerated(entry)
-                    && (!isSecret() || decidesGuarantee(name) || decidesGuarantee(text.value())))
+        .filter(text ->
+            !isGenerated(entry)
+                && (!isSecret() || decidesGuarantee(name) || decidesGuarantee(text.value())))
         .ifPresentOrElse(
             text -> variables.setAsWritten(name, text, manifest),
             () -> variables.setPerhaps(name, Value.unknown(entry.site())));
@@ -75,13 +74,12 @@ record ConfigMap(ManifestView manifest) {
             : decoded(entry).map(text -> manifest.file(text.withKey(name), files));
     return content
         .map(file -> file.mapValues(Placeholders::outsideOfPod))
-        .orElseGet(
-            () ->
-                new ConfigFile(
-                    List.of(),
-                    List.of(
-                        new Notice(
-                            Notice.Level.INCOMPLETE, entry.site(), "This file cannot be read."))));
+        .orElseGet(() ->
+            new ConfigFile(
+                List.of(),
+                List.of(
+                    new Notice(
+                        Notice.Level.INCOMPLETE, entry.site(), "This file cannot be read."))));
   }
 
   private static boolean decidesGuarantee(String text) {

@@ -129,16 +129,14 @@ public final class KubernetesReader {
     List<MountedFile> mounted = new ArrayList<>();
     for (ConfigMap map : configMaps.values().stream().flatMap(List::stream).toList()) {
       map.data()
-          .forEach(
-              (key, entry) -> {
-                if (EmbeddedFile.isNamed(key)) {
-                  mounted.add(
-                      new MountedFile(
-                          key, "", MountedFile.Access.VOLUME, map.file(key, entry, files)));
-                } else {
-                  map.setVariable(key, entry, variables);
-                }
-              });
+          .forEach((key, entry) -> {
+            if (EmbeddedFile.isNamed(key)) {
+              mounted.add(
+                  new MountedFile(key, "", MountedFile.Access.VOLUME, map.file(key, entry, files)));
+            } else {
+              map.setVariable(key, entry, variables);
+            }
+          });
     }
     return new WorkloadContainer(
         "",
@@ -180,28 +178,26 @@ public final class KubernetesReader {
     }
     List<String> sources = rendering.isPresent() ? List.of(own.source()) : maps.alternatives();
     return sources.stream()
-        .flatMap(
-            source ->
-                part(
+        .flatMap(source ->
+            part(
+                manifest,
+                NAME,
+                kind,
+                instances,
+                containers(
                     manifest,
-                    NAME,
                     kind,
-                    instances,
-                    containers(
-                        manifest,
-                        kind,
-                        new ConfigMaps(configMaps, manifest, source, rendering.isPresent())),
-                    rendering.orElse(new Rendering(source))));
+                    new ConfigMaps(configMaps, manifest, source, rendering.isPresent())),
+                rendering.orElse(new Rendering(source))));
   }
 
   private Rendering renderingOf(ManifestView manifest) {
-    return rendering.orElseGet(
-        () ->
-            new Rendering(
-                fileOf(manifest),
-                Set.of(),
-                List.of(),
-                manifest.written("metadata.namespace").orElse("")));
+    return rendering.orElseGet(() ->
+        new Rendering(
+            fileOf(manifest),
+            Set.of(),
+            List.of(),
+            manifest.written("metadata.namespace").orElse("")));
   }
 
   private static String fileOf(ManifestView manifest) {
@@ -304,23 +300,22 @@ public final class KubernetesReader {
         chart.isPresent()
             && containers.stream().allMatch(each -> each.items("volumeMounts").isEmpty());
     return containers.stream()
-        .map(
-            container ->
-                new WorkloadContainer(
-                    container.text("name").orElse(""),
-                    container.value("image").flatMap(ImageName::of),
-                    container.value("image").flatMap(ImageName::tagOf),
-                    variables.of(container, PodFields.sharedHostName(pod, kind)),
-                    WorkloadContainer.Replaced.in(container, "command", "args"),
-                    WorkloadContainer.optionsIn(container, "args"),
-                    Stream.concat(
-                            hidesMounts ? podFiles.inVolumes() : podFiles.mountedBy(container),
-                            Stream.of(manifest.text(NAME), container.text("name"))
-                                .flatMap(Optional::stream)
-                                .distinct()
-                                .flatMap(podFiles::fetchedFor))
-                        .toList(),
-                    container.text("workingDir")))
+        .map(container ->
+            new WorkloadContainer(
+                container.text("name").orElse(""),
+                container.value("image").flatMap(ImageName::of),
+                container.value("image").flatMap(ImageName::tagOf),
+                variables.of(container, PodFields.sharedHostName(pod, kind)),
+                WorkloadContainer.Replaced.in(container, "command", "args"),
+                WorkloadContainer.optionsIn(container, "args"),
+                Stream.concat(
+                        hidesMounts ? podFiles.inVolumes() : podFiles.mountedBy(container),
+                        Stream.of(manifest.text(NAME), container.text("name"))
+                            .flatMap(Optional::stream)
+                            .distinct()
+                            .flatMap(podFiles::fetchedFor))
+                    .toList(),
+                container.text("workingDir")))
         .toList();
   }
 }

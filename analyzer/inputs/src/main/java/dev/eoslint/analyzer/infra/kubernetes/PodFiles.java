@@ -18,12 +18,11 @@ record PodFiles(ManifestView pod, ConfigMaps configMaps, ConfigurationFiles file
 
   Stream<MountedFile> mountedBy(ManifestView container) {
     return container.items("volumeMounts").stream()
-        .flatMap(
-            mount ->
-                pod.items("spec.volumes").stream()
-                    .filter(volume -> volume.written("name").equals(mount.written("name")))
-                    .flatMap(this::itemsOf)
-                    .flatMap(item -> mounted(item, mount)));
+        .flatMap(mount ->
+            pod.items("spec.volumes").stream()
+                .filter(volume -> volume.written("name").equals(mount.written("name")))
+                .flatMap(this::itemsOf)
+                .flatMap(item -> mounted(item, mount)));
   }
 
   /** Returns those of all volumes, for a pod whose mounts are not seen. */
@@ -49,10 +48,9 @@ record PodFiles(ManifestView pod, ConfigMaps configMaps, ConfigurationFiles file
     String path =
         mount
             .text("mountPath")
-            .map(
-                target ->
-                    ("/" + (subPath.isPresent() ? target : target + "/" + item.path()))
-                        .replaceAll("/+", "/"))
+            .map(target ->
+                ("/" + (subPath.isPresent() ? target : target + "/" + item.path()))
+                    .replaceAll("/+", "/"))
             .orElse(Folders.name(item.path()));
     return read(
         item,
@@ -71,11 +69,10 @@ record PodFiles(ManifestView pod, ConfigMaps configMaps, ConfigurationFiles file
 
   private Stream<Item> itemsOf(ManifestView volume) {
     return Stream.concat(Stream.of(volume), volume.items("projected.sources").stream())
-        .flatMap(
-            source ->
-                Stream.concat(
-                    selected(ConfigMap.KIND, source.below("configMap")),
-                    selected(ConfigMap.SECRET, source.below("secret"))));
+        .flatMap(source ->
+            Stream.concat(
+                selected(ConfigMap.KIND, source.below("configMap")),
+                selected(ConfigMap.SECRET, source.below("secret"))));
   }
 
   private Stream<Item> selected(String kind, ManifestView source) {
@@ -87,16 +84,12 @@ record PodFiles(ManifestView pod, ConfigMaps configMaps, ConfigurationFiles file
             .flatMap(PodFiles::allOf);
     return selectors.isEmpty()
         ? all
-        : all.flatMap(
-            item ->
-                selectors.stream()
-                    .filter(selector -> selector.text("key").equals(Optional.of(item.path())))
-                    .map(
-                        selector ->
-                            new Item(
-                                selector.text("path").orElse(item.path()),
-                                item.owner(),
-                                item.entry())));
+        : all.flatMap(item ->
+            selectors.stream()
+                .filter(selector -> selector.text("key").equals(Optional.of(item.path())))
+                .map(selector ->
+                    new Item(
+                        selector.text("path").orElse(item.path()), item.owner(), item.entry())));
   }
 
   private static Stream<Item> allOf(ConfigMap map) {

@@ -38,10 +38,8 @@ record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean 
       configMaps
           .find(ConfigMap.KIND, configMap)
           .or(() -> configMaps.find(ConfigMap.SECRET, source.written("secretRef.name")))
-          .ifPresent(
-              map ->
-                  map.data()
-                      .forEach((key, entry) -> map.setVariable(prefix + key, entry, variables)));
+          .ifPresent(map ->
+              map.data().forEach((key, entry) -> map.setVariable(prefix + key, entry, variables)));
     }
     container
         .items("env")

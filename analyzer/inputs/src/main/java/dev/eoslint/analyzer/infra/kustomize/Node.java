@@ -66,14 +66,13 @@ final class Node {
 
   List<ConfigEntry> entries() {
     List<ConfigEntry> all = new ArrayList<>(values.values());
-    lists.forEach(
-        (key, items) -> {
-          for (int index = 0; index < items.size(); index++) {
-            for (ConfigEntry entry : items.get(index).entries()) {
-              all.add(entry.withKey(join(key + "[" + index + "]", entry.key())));
-            }
-          }
-        });
+    lists.forEach((key, items) -> {
+      for (int index = 0; index < items.size(); index++) {
+        for (ConfigEntry entry : items.get(index).entries()) {
+          all.add(entry.withKey(join(key + "[" + index + "]", entry.key())));
+        }
+      }
+    });
     return all;
   }
 
@@ -82,10 +81,9 @@ final class Node {
     return new Node(
         entries().stream()
             .filter(entry -> isAt(entry.key(), from))
-            .map(
-                entry ->
-                    entry.withKey(
-                        join(to, entry.key().substring(from.length()).replaceFirst("^\\.", ""))))
+            .map(entry ->
+                entry.withKey(
+                    join(to, entry.key().substring(from.length()).replaceFirst("^\\.", ""))))
             .toList());
   }
 

@@ -19,13 +19,10 @@ public record Overlay(Rendering rendering, List<ConfigDocument> manifests) {
         .filter(Overlay::isKustomization)
         .forEach(file -> byFolder.put(file.folder(), file));
     return byFolder.values().stream()
-        .map(
-            file -> {
-              Overlay overlay = new OverlayBuild(files, byFolder).of(file);
-              return isComponent(file, files)
-                  ? new Overlay(overlay.rendering(), List.of())
-                  : overlay;
-            })
+        .map(file -> {
+          Overlay overlay = new OverlayBuild(files, byFolder).of(file);
+          return isComponent(file, files) ? new Overlay(overlay.rendering(), List.of()) : overlay;
+        })
         .toList();
   }
 

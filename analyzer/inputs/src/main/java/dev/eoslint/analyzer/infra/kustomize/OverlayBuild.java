@@ -85,11 +85,10 @@ final class OverlayBuild {
           .flatMap(key -> kustomization.list(key).stream())
           .forEach(item -> patch(item, resources));
       resources.forEach(resource -> transform(kustomization, resource));
-      UNRENDERED.forEach(
-          key ->
-              kustomization.moved(key, "").entries().stream()
-                  .limit(1)
-                  .forEach(entry -> unrendered.add(entry.site())));
+      UNRENDERED.forEach(key ->
+          kustomization.moved(key, "").entries().stream()
+              .limit(1)
+              .forEach(entry -> unrendered.add(entry.site())));
     }
     inProgress.remove(file.path());
   }
@@ -120,10 +119,8 @@ final class OverlayBuild {
   private Stream<SourceFile> manifestsAt(ConfigEntry path) {
     List<SourceFile> inFolder =
         resolved(path).filter(folder -> files.file(folder).isEmpty()).stream()
-            .flatMap(
-                folder ->
-                    files.ofKind(FileKind.YAML).stream()
-                        .filter(file -> file.folder().equals(folder)))
+            .flatMap(folder ->
+                files.ofKind(FileKind.YAML).stream().filter(file -> file.folder().equals(folder)))
             .toList();
     return inFolder.isEmpty() ? fileAt(path).stream() : inFolder.stream();
   }
@@ -138,11 +135,10 @@ final class OverlayBuild {
     for (Node patch : patchesOf(item)) {
       List<Resource> selected =
           resources.stream()
-              .filter(
-                  each ->
-                      hasTarget
-                          ? each.isSelectedBy(target)
-                          : each.is(patch.text("kind"), patch.text(Resource.NAME)))
+              .filter(each ->
+                  hasTarget
+                      ? each.isSelectedBy(target)
+                      : each.is(patch.text("kind"), patch.text(Resource.NAME)))
               .toList();
       if (patch.isDeletion()) {
         resources.removeAll(selected);
@@ -201,11 +197,10 @@ final class OverlayBuild {
       kustomization.list("images").stream()
           .filter(item -> item.text("name").equals(image[0]))
           .flatMap(item -> item.entry("newName").stream())
-          .forEach(
-              name ->
-                  container.put(
-                      name.withKey("image")
-                          .withValue(name.value() + (image.length > 1 ? image[1] : ""))));
+          .forEach(name ->
+              container.put(
+                  name.withKey("image")
+                      .withValue(name.value() + (image.length > 1 ? image[1] : ""))));
     }
   }
 

@@ -39,11 +39,10 @@ final class Resource {
     names.add(prefix + names.get(names.size() - 1) + suffix);
     manifest
         .entry(NAME)
-        .ifPresent(
-            name ->
-                manifest.put(
-                    name.withKey(KubernetesReader.AFFIXES)
-                        .withValue(prefix + manifest.text(KubernetesReader.AFFIXES) + suffix)));
+        .ifPresent(name ->
+            manifest.put(
+                name.withKey(KubernetesReader.AFFIXES)
+                    .withValue(prefix + manifest.text(KubernetesReader.AFFIXES) + suffix)));
   }
 
   /** Returns whether the {@code target} of a patch means this resource. */
@@ -73,24 +72,22 @@ final class Resource {
     return pattern.isEmpty()
         || alternativesOf(pattern)
             .map(alternative -> alternative.split("\\.[*+]", 2))
-            .anyMatch(
-                ends ->
-                    ends.length == 1
-                        ? text.equals(ends[0])
-                        : text.startsWith(ends[0]) && text.endsWith(ends[1]));
+            .anyMatch(ends ->
+                ends.length == 1
+                    ? text.equals(ends[0])
+                    : text.startsWith(ends[0]) && text.endsWith(ends[1]));
   }
 
   private boolean has(String mapping, String selector) {
     return selector.isEmpty()
         || Stream.of(selector.split(","))
-            .allMatch(
-                requirement -> {
-                  String[] pair = requirement.split("[!=]?=", 2);
-                  String actual = manifest.text(mapping + pair[0].strip());
-                  return pair.length == 1
-                      ? !actual.isEmpty()
-                      : actual.equals(pair[1].strip()) != requirement.contains("!=");
-                });
+            .allMatch(requirement -> {
+              String[] pair = requirement.split("[!=]?=", 2);
+              String actual = manifest.text(mapping + pair[0].strip());
+              return pair.length == 1
+                  ? !actual.isEmpty()
+                  : actual.equals(pair[1].strip()) != requirement.contains("!=");
+            });
   }
 
   /** Applies a strategic merge patch, which renames nothing. */

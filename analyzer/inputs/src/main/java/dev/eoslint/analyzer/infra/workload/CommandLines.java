@@ -83,18 +83,17 @@ public final class CommandLines {
   static String withoutIdleOptions(String part, JavaCommand command) {
     return TOKEN
         .matcher(part)
-        .replaceAll(
-            token -> {
-              String word = token.group();
-              if (";&|".contains(word)) {
-                command.end();
-              } else {
-                command.read(word);
-              }
-              return command.hasProgram() && word.startsWith("-D")
-                  ? ""
-                  : Matcher.quoteReplacement(word);
-            });
+        .replaceAll(token -> {
+          String word = token.group();
+          if (";&|".contains(word)) {
+            command.end();
+          } else {
+            command.read(word);
+          }
+          return command.hasProgram() && word.startsWith("-D")
+              ? ""
+              : Matcher.quoteReplacement(word);
+        });
   }
 
   /** Returns the properties that {@code -D} names in a part of a command line. */
@@ -109,11 +108,8 @@ public final class CommandLines {
   private static String unquoted(String word) {
     return QUOTES
         .matcher(word)
-        .replaceAll(
-            quoted ->
-                Matcher.quoteReplacement(
-                    quoted.group(1) == null
-                        ? quoted.group(2)
-                        : quoted.group(1).replace("\\\"", "\"")));
+        .replaceAll(quoted ->
+            Matcher.quoteReplacement(
+                quoted.group(1) == null ? quoted.group(2) : quoted.group(1).replace("\\\"", "\"")));
   }
 }

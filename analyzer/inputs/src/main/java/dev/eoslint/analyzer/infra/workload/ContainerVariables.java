@@ -104,12 +104,11 @@ public final class ContainerVariables {
     JavaCommand command = new JavaCommand();
     for (ConfigEntry argument : arguments) {
       boolean isScript = CommandLines.isScript(argument.value());
-      options.forEach(
-          (name, entry) -> {
-            if (isScript && becomesCode(name, argument.value())) {
-              addAssignments(entry, /* byShell= */ true);
-            }
-          });
+      options.forEach((name, entry) -> {
+        if (isScript && becomesCode(name, argument.value())) {
+          addAssignments(entry, /* byShell= */ true);
+        }
+      });
       addAssignments(
           argument.withValue(CommandLines.withoutIdleOptions(argument.value(), command)), isScript);
     }

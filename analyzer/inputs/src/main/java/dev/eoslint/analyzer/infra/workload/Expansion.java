@@ -125,9 +125,8 @@ public final class Expansion {
         .matcher(reference)
         .results()
         .map(source -> resolved("$" + Objects.requireNonNullElse(source.group(1), HOST_NAME)))
-        .flatMap(
-            value ->
-                value instanceof Value.Composite whole ? whole.parts().stream() : Stream.of(value))
+        .flatMap(value ->
+            value instanceof Value.Composite whole ? whole.parts().stream() : Stream.of(value))
         .filter(Value.PerInstance.class::isInstance)
         .map(Value.PerInstance.class::cast)
         .findFirst()

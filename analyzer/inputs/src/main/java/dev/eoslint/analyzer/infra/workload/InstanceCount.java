@@ -40,10 +40,8 @@ public record InstanceCount(int number, String kind, Site site) {
         .text()
         .map(String::strip)
         .filter(text -> NUMBER.matcher(text).matches())
-        .map(
-            text ->
-                new InstanceCount(
-                    Integer.parseInt(text), kind, value.innermostOrigin().orElse(site)));
+        .map(text ->
+            new InstanceCount(Integer.parseInt(text), kind, value.innermostOrigin().orElse(site)));
   }
 
   /** Returns the greater of both, the first one if they are equal. */

@@ -33,16 +33,15 @@ public final class InstanceVariables {
   public static String inCompose(String text) {
     return COMPOSE
         .matcher(text)
-        .replaceAll(
-            match -> {
-              String name = match.group(match.group(1) == null ? 2 : 1);
-              if (name == null) {
-                return match.group().equals("$(") ? "\\$$0" : "$0";
-              }
-              return InstanceUniqueNames.isInstanceUnique(name)
-                  ? "<" + name + " of the Compose host>"
-                  : "$0";
-            });
+        .replaceAll(match -> {
+          String name = match.group(match.group(1) == null ? 2 : 1);
+          if (name == null) {
+            return match.group().equals("$(") ? "\\$$0" : "$0";
+          }
+          return InstanceUniqueNames.isInstanceUnique(name)
+              ? "<" + name + " of the Compose host>"
+              : "$0";
+        });
   }
 
   /** Returns the host name of an instance that has its machine's, as other instances may. */
@@ -57,16 +56,15 @@ public final class InstanceVariables {
   public static String inKubernetes(String text, Predicate<String> undefined) {
     return KUBERNETES
         .matcher(text)
-        .replaceAll(
-            match -> {
-              String name = match.group(1);
-              if (name == null) {
-                return InstanceUniqueNames.isInstanceUnique(match.group(2)) ? "\\\\$0" : "$0";
-              }
-              return InstanceUniqueNames.isInstanceUnique(name) && undefined.test(name)
-                  ? "\\$$0"
-                  : "$0";
-            });
+        .replaceAll(match -> {
+          String name = match.group(1);
+          if (name == null) {
+            return InstanceUniqueNames.isInstanceUnique(match.group(2)) ? "\\\\$0" : "$0";
+          }
+          return InstanceUniqueNames.isInstanceUnique(name) && undefined.test(name)
+              ? "\\$$0"
+              : "$0";
+        });
   }
 
   /**
@@ -76,11 +74,9 @@ public final class InstanceVariables {
   public static String inPodCommand(String text, Predicate<String> undefined) {
     return DOLLAR
         .matcher(text)
-        .replaceAll(
-            match ->
-                match.group().equals("$")
-                        || (match.group(1) != null && undefined.test(match.group(1)))
-                    ? "\\$$0"
-                    : "$0");
+        .replaceAll(match ->
+            match.group().equals("$") || (match.group(1) != null && undefined.test(match.group(1)))
+                ? "\\$$0"
+                : "$0");
   }
 }

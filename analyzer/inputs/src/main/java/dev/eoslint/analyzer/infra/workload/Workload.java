@@ -74,15 +74,14 @@ public record Workload(
   /** Returns where the variables and files of its containers are written. */
   public Stream<Site> settingSites() {
     return containers.stream()
-        .flatMap(
-            container ->
-                Stream.concat(
-                    container.variables().values().stream()
-                        .flatMap(List::stream)
-                        .flatMap(value -> value.origins().stream()),
-                    container.files().stream()
-                        .flatMap(file -> file.content().entries())
-                        .map(ConfigEntry::site)));
+        .flatMap(container ->
+            Stream.concat(
+                container.variables().values().stream()
+                    .flatMap(List::stream)
+                    .flatMap(value -> value.origins().stream()),
+                container.files().stream()
+                    .flatMap(file -> file.content().entries())
+                    .map(ConfigEntry::site)));
   }
 
   /** Returns how many instances run at least at some time. */

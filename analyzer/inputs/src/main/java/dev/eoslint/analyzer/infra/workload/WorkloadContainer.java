@@ -69,17 +69,16 @@ public record WorkloadContainer(
   /** Returns this container with an unknown value for each variable that {@code other} changes. */
   WorkloadContainer or(WorkloadContainer other) {
     Map<String, List<Value>> all = new HashMap<>(variables);
-    other.variables.forEach(
-        (variable, values) -> {
-          if (!values.equals(variables.get(variable))) {
-            all.put(
-                variable,
-                values.stream()
-                    .<Value>map(
-                        value -> new Value.External(variable, Optional.empty(), value.origins()))
-                    .toList());
-          }
-        });
+    other.variables.forEach((variable, values) -> {
+      if (!values.equals(variables.get(variable))) {
+        all.put(
+            variable,
+            values.stream()
+                .<Value>map(
+                    value -> new Value.External(variable, Optional.empty(), value.origins()))
+                .toList());
+      }
+    });
     return new WorkloadContainer(name, image, tag, all, replaced, options, files, workingFolder);
   }
 
@@ -92,12 +91,11 @@ public record WorkloadContainer(
   /** Returns this container with what another file says of it. */
   WorkloadContainer merge(WorkloadContainer other) {
     Map<String, List<Value>> merged = new LinkedHashMap<>(variables);
-    other.variables.forEach(
-        (variable, values) ->
-            merged.merge(
-                variable,
-                values,
-                (left, right) -> Stream.concat(left.stream(), right.stream()).toList()));
+    other.variables.forEach((variable, values) ->
+        merged.merge(
+            variable,
+            values,
+            (left, right) -> Stream.concat(left.stream(), right.stream()).toList()));
     return new WorkloadContainer(
         name,
         image.or(other::image),

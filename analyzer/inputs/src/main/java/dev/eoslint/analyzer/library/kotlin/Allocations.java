@@ -71,14 +71,13 @@ final class Allocations {
 
   static boolean hasStatements(AbstractInsnNode from, AbstractInsnNode to) {
     return Stream.iterate(from, each -> !each.equals(to) && each.getOpcode() != NOP, Code::next)
-        .anyMatch(
-            each ->
-                Code.isStore(each)
-                    || each.getOpcode() == POP
-                    || !Code.targetsOf(each).isEmpty()
-                    || (each instanceof MethodInsnNode call
-                        && call.desc.endsWith("V")
-                        && !call.name.equals("<init>")));
+        .anyMatch(each ->
+            Code.isStore(each)
+                || each.getOpcode() == POP
+                || !Code.targetsOf(each).isEmpty()
+                || (each instanceof MethodInsnNode call
+                    && call.desc.endsWith("V")
+                    && !call.name.equals("<init>")));
   }
 
   private static void move(AbstractInsnNode allocation, MethodInsnNode call, MethodNode method) {

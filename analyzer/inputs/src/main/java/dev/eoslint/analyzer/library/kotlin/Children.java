@@ -42,10 +42,9 @@ final class Children {
     Contexts contexts = new Contexts(body);
     List<MethodInsnNode> starts =
         Code.calls(body).stream()
-            .filter(
-                call ->
-                    call.owner.equals(Contexts.BUILDERS)
-                        && call.name.matches("(launch|async)(\\$default)?"))
+            .filter(call ->
+                call.owner.equals(Contexts.BUILDERS)
+                    && call.name.matches("(launch|async)(\\$default)?"))
             .filter(call -> isOn(call, scopeSlot, Objects.requireNonNull(frames.get(call))))
             .filter(call -> !contexts.hasJob(call))
             .toList();
@@ -92,11 +91,10 @@ final class Children {
 
   private static boolean joinsOther(Frame<SourceValue> join, List<MethodInsnNode> children) {
     return Code.operand(join, 1).insns.stream()
-        .anyMatch(
-            source ->
-                source instanceof MethodInsnNode start
-                    && start.owner.equals(Contexts.BUILDERS)
-                    && !children.contains(start));
+        .anyMatch(source ->
+            source instanceof MethodInsnNode start
+                && start.owner.equals(Contexts.BUILDERS)
+                && !children.contains(start));
   }
 
   private static boolean isOn(MethodInsnNode call, int scopeSlot, Frame<SourceValue> frame) {

@@ -165,12 +165,11 @@ final class Cleanup {
       List<VarInsnNode> stores, Map<AbstractInsnNode, List<AbstractInsnNode>> readers) {
     List<VarInsnNode> unread =
         stores.stream().filter(store -> !readers.containsKey(store) && !catches(store)).toList();
-    unread.forEach(
-        store ->
-            Code.replace(
-                method,
-                store,
-                Code.pop(store.getOpcode() == LSTORE || store.getOpcode() == DSTORE ? 2 : 1)));
+    unread.forEach(store ->
+        Code.replace(
+            method,
+            store,
+            Code.pop(store.getOpcode() == LSTORE || store.getOpcode() == DSTORE ? 2 : 1)));
     return !unread.isEmpty();
   }
 
@@ -213,11 +212,10 @@ final class Cleanup {
     List<VarInsnNode> readAtOnce =
         stores.stream()
             .filter(store -> List.of(Code.next(store)).equals(readers.get(store)))
-            .filter(
-                store ->
-                    Code.isLoad(Code.next(store))
-                        && !entries.contains(Code.next(store))
-                        && !catches(store))
+            .filter(store ->
+                Code.isLoad(Code.next(store))
+                    && !entries.contains(Code.next(store))
+                    && !catches(store))
             .filter(store -> writers(store.var, Code.next(store), frames).size() == 1)
             .toList();
     readAtOnce.forEach(store -> Code.remove(method, Code.next(store), store));
@@ -239,10 +237,9 @@ final class Cleanup {
     AbstractInsnNode next = Code.next(store);
     int position = next.getOpcode() == NOP ? code.size() : code.indexOf(next);
     return method.localVariables.stream()
-        .anyMatch(
-            variable ->
-                variable.index == store.var
-                    && code.indexOf(variable.start) <= position
-                    && code.indexOf(store) < code.indexOf(variable.end));
+        .anyMatch(variable ->
+            variable.index == store.var
+                && code.indexOf(variable.start) <= position
+                && code.indexOf(store) < code.indexOf(variable.end));
   }
 }

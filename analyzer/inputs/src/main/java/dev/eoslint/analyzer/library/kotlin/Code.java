@@ -188,16 +188,12 @@ final class Code {
    */
   static void requireAssignedVariables(MethodNode method) {
     frames(method, new Analyzer<>(new BasicInterpreter()))
-        .forEach(
-            (each, frame) -> {
-              if (isLoad(each)
-                  && frame
-                      .getLocal(((VarInsnNode) each).var)
-                      .equals(BasicValue.UNINITIALIZED_VALUE)) {
-                throw new IllegalArgumentException(
-                    method.name + " reads a variable without a value");
-              }
-            });
+        .forEach((each, frame) -> {
+          if (isLoad(each)
+              && frame.getLocal(((VarInsnNode) each).var).equals(BasicValue.UNINITIALIZED_VALUE)) {
+            throw new IllegalArgumentException(method.name + " reads a variable without a value");
+          }
+        });
   }
 
   /**

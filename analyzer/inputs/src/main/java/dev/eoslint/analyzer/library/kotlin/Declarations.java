@@ -62,25 +62,21 @@ final class Declarations {
         type.methods.forEach(method -> declareDefaults(method, type));
         // Beside a constructor whose parameters all have defaults, the compiler adds one without
         // any.
-        type.methods.removeIf(
-            method ->
-                method.name.equals("<init>")
-                    && method.desc.equals("()V")
-                    && Code.calls(method).stream()
-                        .anyMatch(
-                            call ->
-                                call.owner.equals(type.name)
-                                    && Helpers.isHelper(call.name, call.desc)));
+        type.methods.removeIf(method ->
+            method.name.equals("<init>")
+                && method.desc.equals("()V")
+                && Code.calls(method).stream()
+                    .anyMatch(call ->
+                        call.owner.equals(type.name) && Helpers.isHelper(call.name, call.desc)));
       }
     }
     List.copyOf(type.methods).forEach(method -> takeBody(method, type));
     type.invisibleAnnotations = null;
     type.sourceDebug = null;
-    type.methods.removeIf(
-        method ->
-            Helpers.isHelper(method.name, method.desc)
-                || (method.access & ACC_BRIDGE) != 0
-                || method.name.endsWith("$annotations"));
+    type.methods.removeIf(method ->
+        Helpers.isHelper(method.name, method.desc)
+            || (method.access & ACC_BRIDGE) != 0
+            || method.name.endsWith("$annotations"));
     type.methods.addAll(
         type.methods.stream()
             .filter(Declarations::isSuspendingListener)
@@ -163,9 +159,8 @@ final class Declarations {
     listener.instructions.add(new VarInsnNode(ALOAD, 0));
     listener.maxLocals = 1;
     Stream.of(parameters)
-        .forEach(
-            parameter ->
-                listener.instructions.add(Code.load(parameter, Code.newSlot(listener, parameter))));
+        .forEach(parameter ->
+            listener.instructions.add(Code.load(parameter, Code.newSlot(listener, parameter))));
     listener.instructions.add(
         Code.list(
             new InsnNode(ACONST_NULL),
@@ -260,11 +255,9 @@ final class Declarations {
             local.outerMethod = method.name;
             local.outerMethodDesc = method.desc;
             local.innerClasses.stream()
-                .filter(
-                    inner ->
-                        inner.name.equals(name)
-                            && host.innerClasses.stream()
-                                .noneMatch(known -> known.name.equals(name)))
+                .filter(inner ->
+                    inner.name.equals(name)
+                        && host.innerClasses.stream().noneMatch(known -> known.name.equals(name)))
                 .findFirst()
                 .ifPresent(host.innerClasses::add);
           }

@@ -95,13 +95,12 @@ record Helpers(Function<String, Optional<ClassNode>> classes, InstructionLines o
     into.tryCatchBlocks.addAll(
         0,
         helper.tryCatchBlocks.stream()
-            .map(
-                block ->
-                    new TryCatchBlockNode(
-                        labels.get(block.start),
-                        labels.get(block.end),
-                        labels.get(block.handler),
-                        block.type))
+            .map(block ->
+                new TryCatchBlockNode(
+                    labels.get(block.start),
+                    labels.get(block.end),
+                    labels.get(block.handler),
+                    block.type))
             .toList());
     into.instructions.insert(call, code);
     Code.remove(into, call);

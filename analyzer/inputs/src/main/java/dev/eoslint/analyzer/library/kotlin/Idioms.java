@@ -93,11 +93,10 @@ final class Idioms {
    * fails on some in the attempt to merge them.
    */
   static void catchInsteadOfFinally(MethodNode method) {
-    method.tryCatchBlocks.removeIf(
-        block ->
-            block.type == null
-                ? Code.next(block.start).equals(Code.next(block.handler))
-                : onlyRecordsCause(block));
+    method.tryCatchBlocks.removeIf(block ->
+        block.type == null
+            ? Code.next(block.start).equals(Code.next(block.handler))
+            : onlyRecordsCause(block));
     method.tryCatchBlocks.forEach(
         block -> block.type = Objects.requireNonNullElse(block.type, "java/lang/Throwable"));
   }

@@ -92,11 +92,10 @@ final class LambdaClass {
 
   private Type receiverType() {
     return Code.of(invoke).stream()
-        .filter(
-            each ->
-                each.getOpcode() == CHECKCAST
-                    && Code.previous(each) instanceof FieldInsnNode field
-                    && field.name.equals(RECEIVER))
+        .filter(each ->
+            each.getOpcode() == CHECKCAST
+                && Code.previous(each) instanceof FieldInsnNode field
+                && field.name.equals(RECEIVER))
         .map(cast -> Type.getObjectType(((TypeInsnNode) cast).desc))
         .findFirst()
         .orElse(Type.getType(Object.class));

@@ -155,19 +155,17 @@ final class LibraryCalls {
   private static String fill(String template, List<String> arguments) {
     return ARGUMENT
         .matcher(template)
-        .replaceAll(
-            place -> {
-              int number = Integer.parseInt(place.group(1));
-              String argument = arguments.get(number - 1).strip();
-              boolean standsAlone =
-                  place.end() < template.length()
-                      && ",);".indexOf(template.charAt(place.end())) >= 0;
-              String java =
-                  place.group(2) != null
-                      ? converted(argument, place.group(2))
-                      : standsAlone ? argument : enclosed(argument);
-              return Matcher.quoteReplacement(breaksBefore(number, template, arguments) + java);
-            });
+        .replaceAll(place -> {
+          int number = Integer.parseInt(place.group(1));
+          String argument = arguments.get(number - 1).strip();
+          boolean standsAlone =
+              place.end() < template.length() && ",);".indexOf(template.charAt(place.end())) >= 0;
+          String java =
+              place.group(2) != null
+                  ? converted(argument, place.group(2))
+                  : standsAlone ? argument : enclosed(argument);
+          return Matcher.quoteReplacement(breaksBefore(number, template, arguments) + java);
+        });
   }
 
   /** Returns the line breaks that go with the unused arguments before one, such as a context. */

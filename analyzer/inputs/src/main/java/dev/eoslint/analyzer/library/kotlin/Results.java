@@ -145,24 +145,22 @@ final class Results {
       Map<AbstractInsnNode, AbstractInsnNode> copyOf, Map<LabelNode, LabelNode> labels) {
     for (TryCatchBlockNode block : List.copyOf(method.tryCatchBlocks)) {
       copyOfRange(block.start, block.end, copyOf)
-          .ifPresent(
-              range ->
-                  method.tryCatchBlocks.add(
-                      new TryCatchBlockNode(
-                          range.get(0), range.get(1), labels.get(block.handler), block.type)));
+          .ifPresent(range ->
+              method.tryCatchBlocks.add(
+                  new TryCatchBlockNode(
+                      range.get(0), range.get(1), labels.get(block.handler), block.type)));
     }
     for (LocalVariableNode name : List.copyOf(method.localVariables)) {
       copyOfRange(name.start, name.end, copyOf)
-          .ifPresent(
-              range ->
-                  method.localVariables.add(
-                      new LocalVariableNode(
-                          name.name,
-                          name.desc,
-                          name.signature,
-                          range.get(0),
-                          range.get(1),
-                          name.index)));
+          .ifPresent(range ->
+              method.localVariables.add(
+                  new LocalVariableNode(
+                      name.name,
+                      name.desc,
+                      name.signature,
+                      range.get(0),
+                      range.get(1),
+                      name.index)));
     }
   }
 
@@ -187,14 +185,13 @@ final class Results {
     Map<AbstractInsnNode, Frame<SourceValue>> frames = Code.frames(method, flowAnalyzer());
     Set<AbstractInsnNode> uses = new HashSet<>();
     Set<AbstractInsnNode> results = new HashSet<>();
-    frames.forEach(
-        (each, frame) -> {
-          boolean tests = each instanceof JumpInsnNode && each.getOpcode() != GOTO;
-          if ((tests || isQuestion(each)) && Code.operand(frame, 0).insns.contains(failure)) {
-            uses.add(each);
-            results.addAll(Code.operand(frame, 0).insns);
-          }
-        });
+    frames.forEach((each, frame) -> {
+      boolean tests = each instanceof JumpInsnNode && each.getOpcode() != GOTO;
+      if ((tests || isQuestion(each)) && Code.operand(frame, 0).insns.contains(failure)) {
+        uses.add(each);
+        results.addAll(Code.operand(frame, 0).insns);
+      }
+    });
     Set<AbstractInsnNode> region = reachable(Set.of(failure.getNext()), successors, results);
     region.retainAll(reachable(uses, predecessors, results));
     return region;

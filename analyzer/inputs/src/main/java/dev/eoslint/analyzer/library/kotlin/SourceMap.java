@@ -50,14 +50,13 @@ final class SourceMap {
     return LINES
         .matcher(stratum)
         .results()
-        .map(
-            range ->
-                new Range(
-                    files.getOrDefault(range.group(2), ""),
-                    number(range.group(1)),
-                    number(range.group(3)),
-                    number(range.group(4)),
-                    Math.max(1, number(range.group(5)))))
+        .map(range ->
+            new Range(
+                files.getOrDefault(range.group(2), ""),
+                number(range.group(1)),
+                number(range.group(3)),
+                number(range.group(4)),
+                Math.max(1, number(range.group(5)))))
         .toList();
   }
 

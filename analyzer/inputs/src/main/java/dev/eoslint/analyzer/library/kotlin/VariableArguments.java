@@ -101,15 +101,14 @@ final class VariableArguments {
                 array -> storesByArray.computeIfAbsent(array, any -> new ArrayList<>()).add(each));
       }
     }
-    storesByArray.forEach(
-        (array, stores) -> {
-          if (array instanceof TypeInsnNode creation
-              && creation.getOpcode() == ANEWARRAY
-              && sizeOf(array) == stores.size()
-              && Allocations.hasStatements(array, stores.get(stores.size() - 1))) {
-            fillAfter(creation, stores, method);
-          }
-        });
+    storesByArray.forEach((array, stores) -> {
+      if (array instanceof TypeInsnNode creation
+          && creation.getOpcode() == ANEWARRAY
+          && sizeOf(array) == stores.size()
+          && Allocations.hasStatements(array, stores.get(stores.size() - 1))) {
+        fillAfter(creation, stores, method);
+      }
+    });
   }
 
   private static void fillAfter(

@@ -94,9 +94,8 @@ final class Expressions {
     }
     return INTERPOLATION
         .matcher(operand.substring(1, operand.length() - 1))
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(reference(match.group(match.group(1) == null ? 2 : 1))));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(reference(match.group(match.group(1) == null ? 2 : 1))));
   }
 
   private static String reference(String expression) {

@@ -122,12 +122,11 @@ final class GradleBuild {
     return Optional.ofNullable(included.get(path))
         .map(byFolder::get)
         .or(() -> Optional.ofNullable(byAccessor.get(accessor)))
-        .or(
-            () ->
-                Folders.upwardsFrom(from.folder()).stream()
-                    .map(folder -> byFolder.get(Folders.child(folder, path.replace(':', '/'))))
-                    .filter(Objects::nonNull)
-                    .findFirst())
+        .or(() ->
+            Folders.upwardsFrom(from.folder()).stream()
+                .map(folder -> byFolder.get(Folders.child(folder, path.replace(':', '/'))))
+                .filter(Objects::nonNull)
+                .findFirst())
         .or(() -> computed);
   }
 

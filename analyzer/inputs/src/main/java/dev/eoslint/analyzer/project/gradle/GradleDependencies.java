@@ -82,12 +82,11 @@ final class GradleDependencies {
 
   private Optional<String> version(String artifact) {
     return Optional.ofNullable(forced.get(artifact))
-        .or(
-            () ->
-                Stream.concat(Stream.of(this), platforms.stream())
-                    .map(each -> each.requested.get(artifact))
-                    .filter(Objects::nonNull)
-                    .reduce(GradleDependencies::higher))
+        .or(() ->
+            Stream.concat(Stream.of(this), platforms.stream())
+                .map(each -> each.requested.get(artifact))
+                .filter(Objects::nonNull)
+                .reduce(GradleDependencies::higher))
         .or(() -> Optional.ofNullable(managed.get(artifact)))
         .or(() -> pluginVersion(artifact));
   }

@@ -68,11 +68,10 @@ public final class GradleProjects {
     Set<String> included = new HashSet<>();
     builds
         .values()
-        .forEach(
-            build ->
-                build.includedFolders().stream()
-                    .filter(folder -> !folder.equals(build.root().folder()))
-                    .forEach(included::add));
+        .forEach(build ->
+            build.includedFolders().stream()
+                .filter(folder -> !folder.equals(build.root().folder()))
+                .forEach(included::add));
     // Project generators leave settings in folders that later become subprojects.
     builds
         .values()
@@ -83,19 +82,16 @@ public final class GradleProjects {
             .filter(folder -> !included.contains(folder))
             .collect(Collectors.groupingBy(this::buildFolder, Collectors.toSet()));
     List<BuildProject> projects = new ArrayList<>();
-    builds.forEach(
-        (folder, build) -> {
-          build.createProjects(discovered.getOrDefault(folder, Set.of()));
-          configure(build);
-          build.projects().stream()
-              .filter(
-                  project ->
-                      included.contains(project.folder())
-                          || Folders.upwardsFrom(project.folder()).stream()
-                              .anyMatch(withScript::contains))
-              .map(this::toModel)
-              .forEach(projects::add);
-        });
+    builds.forEach((folder, build) -> {
+      build.createProjects(discovered.getOrDefault(folder, Set.of()));
+      configure(build);
+      build.projects().stream()
+          .filter(project ->
+              included.contains(project.folder())
+                  || Folders.upwardsFrom(project.folder()).stream().anyMatch(withScript::contains))
+          .map(this::toModel)
+          .forEach(projects::add);
+    });
     return projects;
   }
 
@@ -114,13 +110,12 @@ public final class GradleProjects {
           script ->
               script
                   .flattened()
-                  .forEach(
-                      statement -> {
-                        build.include(statement);
-                        if (statement.name().endsWith("versionCatalogs")) {
-                          statement.body().forEach(catalog -> declareCatalog(catalog, root));
-                        }
-                      }));
+                  .forEach(statement -> {
+                    build.include(statement);
+                    if (statement.name().endsWith("versionCatalogs")) {
+                      statement.body().forEach(catalog -> declareCatalog(catalog, root));
+                    }
+                  }));
     }
   }
 
@@ -143,10 +138,9 @@ public final class GradleProjects {
   private void defineVariables(GradleProject project) {
     sources
         .parse(Folders.child(project.folder(), "gradle.properties"), GradleProjects::properties)
-        .ifPresent(
-            properties ->
-                properties.forEach(
-                    (key, value) -> project.define(key.toString(), value.toString().strip())));
+        .ifPresent(properties ->
+            properties.forEach(
+                (key, value) -> project.define(key.toString(), value.toString().strip())));
     for (SourceFile file : catalogs.getOrDefault(project.folder(), List.of())) {
       readCatalog(file.name().replace(VersionCatalog.SUFFIX, ""), file.path(), project);
     }

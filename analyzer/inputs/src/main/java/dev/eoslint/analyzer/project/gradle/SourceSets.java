@@ -101,21 +101,19 @@ final class SourceSets {
   List<ResourceFilter> filters(Function<String, Optional<String>> variables) {
     return roots.stream()
         .filter(root -> root.role() == Role.RESOURCES)
-        .flatMap(
-            root ->
-                expanded.stream()
-                    .map(
-                        expansion ->
-                            new ResourceFilter(
-                                root.folder(),
-                                expansion.includes(),
-                                List.of(),
-                                List.of(expansion.delimiter()),
-                                name ->
-                                    Expressions.variable(name)
-                                        .filter(any -> expansion.ofProject())
-                                        .flatMap(variables)
-                                        .or(() -> standIn(name)))))
+        .flatMap(root ->
+            expanded.stream()
+                .map(expansion ->
+                    new ResourceFilter(
+                        root.folder(),
+                        expansion.includes(),
+                        List.of(),
+                        List.of(expansion.delimiter()),
+                        name ->
+                            Expressions.variable(name)
+                                .filter(any -> expansion.ofProject())
+                                .flatMap(variables)
+                                .or(() -> standIn(name)))))
         .toList();
   }
 

@@ -49,9 +49,8 @@ final class BuildSection {
 
   private static Stream<BuildBase> buildsOf(Pom pom) {
     return pom.sections().stream()
-        .map(
-            section ->
-                section instanceof Profile profile ? profile.getBuild() : pom.model().getBuild())
+        .map(section ->
+            section instanceof Profile profile ? profile.getBuild() : pom.model().getBuild())
         .filter(Objects::nonNull);
   }
 
@@ -106,14 +105,11 @@ final class BuildSection {
 
   private Stream<String> goalOption(String artifactId, String goal, String path) {
     return plugin(artifactId)
-        .flatMap(
-            plugin ->
-                plugin.getExecutions().stream()
-                    .filter(execution -> execution.getGoals().contains(goal))
-                    .flatMap(
-                        execution ->
-                            values(
-                                execution.getConfiguration() == null ? plugin : execution, path)));
+        .flatMap(plugin ->
+            plugin.getExecutions().stream()
+                .filter(execution -> execution.getGoals().contains(goal))
+                .flatMap(execution ->
+                    values(execution.getConfiguration() == null ? plugin : execution, path)));
   }
 
   /** A profile adds to the resources of its POM, which replace those of the parents. */
@@ -176,18 +172,16 @@ final class BuildSection {
     return resources().stream()
         .filter(
             resource -> Boolean.parseBoolean(pom.expand(String.valueOf(resource.getFiltering()))))
-        .flatMap(
-            resource ->
-                resolve(resource.getDirectory())
-                    .map(
-                        folder ->
-                            new ResourceFilter(
-                                folder,
-                                resource.getIncludes(),
-                                resource.getExcludes(),
-                                delimiters(),
-                                properties))
-                    .stream())
+        .flatMap(resource ->
+            resolve(resource.getDirectory())
+                .map(folder ->
+                    new ResourceFilter(
+                        folder,
+                        resource.getIncludes(),
+                        resource.getExcludes(),
+                        delimiters(),
+                        properties))
+                .stream())
         .toList();
   }
 

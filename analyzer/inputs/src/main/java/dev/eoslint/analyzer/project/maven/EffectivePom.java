@@ -48,22 +48,20 @@ record EffectivePom(List<Pom> lineage, Optional<MavenInvocation> invocation) {
         .or(() -> given(MavenInvocation::user, name))
         .or(() -> declared(name))
         .or(() -> given(MavenInvocation::system, name))
-        .or(
-            () ->
-                isWithheld("env." + name)
-                    ? Optional.empty()
-                    : given(MavenInvocation::system, "env." + name));
+        .or(() ->
+            isWithheld("env." + name)
+                ? Optional.empty()
+                : given(MavenInvocation::system, "env." + name));
   }
 
   /** Returns a property of the project as it is written. The settings override every POM. */
   Optional<String> declared(String name) {
     return given(MavenInvocation::settings, name)
-        .or(
-            () ->
-                sections()
-                    .map(section -> section.getProperties().getProperty(name))
-                    .filter(Objects::nonNull)
-                    .findFirst());
+        .or(() ->
+            sections()
+                .map(section -> section.getProperties().getProperty(name))
+                .filter(Objects::nonNull)
+                .findFirst());
   }
 
   Optional<String> given(Function<MavenInvocation, BuildProperties> source, String name) {

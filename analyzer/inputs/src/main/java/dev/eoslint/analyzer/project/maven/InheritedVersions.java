@@ -60,12 +60,11 @@ final class InheritedVersions {
     EffectivePom whole = search.withParents(project);
     whole
         .dependencies()
-        .forEach(
-            (artifact, declared) -> {
-              if (KAFKA.containsKey(artifact) && declared.getVersion() != null) {
-                search.versions.put(artifact, whole.expand(declared.getVersion()));
-              }
-            });
+        .forEach((artifact, declared) -> {
+          if (KAFKA.containsKey(artifact) && declared.getVersion() != null) {
+            search.versions.put(artifact, whole.expand(declared.getVersion()));
+          }
+        });
     search.addManaged(whole, 0);
     // A property that stays undefined must not hide what the build itself tells.
     search.versions.values().removeIf(version -> version.contains("${"));
@@ -97,12 +96,11 @@ final class InheritedVersions {
   }
 
   private void addBootParent(Parent parent, EffectivePom child) {
-    KAFKA.forEach(
-        (artifact, property) ->
-            child
-                .declared(property)
-                .map(child::expand)
-                .ifPresent(version -> versions.putIfAbsent(artifact, version)));
+    KAFKA.forEach((artifact, property) ->
+        child
+            .declared(property)
+            .map(child::expand)
+            .ifPresent(version -> versions.putIfAbsent(artifact, version)));
     versions.put(BOOT, child.expand(parent.getVersion()));
   }
 

@@ -158,10 +158,9 @@ public final class MavenProjects {
   private boolean hidesParent(EffectivePom project) {
     return project
         .externalParent()
-        .filter(
-            parent ->
-                Objects.requireNonNullElse(parent.getVersion(), "").contains(",")
-                    || namesOwnRepository(project.pom().folder()))
+        .filter(parent ->
+            Objects.requireNonNullElse(parent.getVersion(), "").contains(",")
+                || namesOwnRepository(project.pom().folder()))
         .isPresent();
   }
 

@@ -53,10 +53,9 @@ final class Pom {
             .toList();
     List<Profile> chosen =
         allowed.stream()
-            .filter(
-                it ->
-                    selection.requested().contains(it.getId())
-                        || (it.getActivation() != null && triggered.contains(it.getId())))
+            .filter(it ->
+                selection.requested().contains(it.getId())
+                    || (it.getActivation() != null && triggered.contains(it.getId())))
             .toList();
     return new Pom(
         folder,

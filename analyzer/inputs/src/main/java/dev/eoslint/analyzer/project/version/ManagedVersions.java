@@ -35,12 +35,11 @@ final class ManagedVersions {
    */
   static Optional<String> versionOf(String artifact, Map<String, String> stated) {
     return Optional.ofNullable(stated.get(artifact))
-        .or(
-            () ->
-                ROWS.stream()
-                    .filter(row -> row.artifact().equals(artifact))
-                    .flatMap(row -> versionOf(row.source(), stated).flatMap(row::implied).stream())
-                    .findFirst());
+        .or(() ->
+            ROWS.stream()
+                .filter(row -> row.artifact().equals(artifact))
+                .flatMap(row -> versionOf(row.source(), stated).flatMap(row::implied).stream())
+                .findFirst());
   }
 
   /** Returns the artifact or property whose stated version decides that of {@code artifact}. */

@@ -52,14 +52,13 @@ public record UnsupportedVersion(
     return libraries
         .version(range.artifact())
         .filter(version -> !range.contains(version))
-        .map(
-            version ->
-                new UnsupportedVersion(
-                    range,
-                    libraries.versionText(range.artifact()).orElseThrow().strip(),
-                    range.startsAfter(version),
-                    source,
-                    libraries.versions().getOrDefault(source, "").strip()));
+        .map(version ->
+            new UnsupportedVersion(
+                range,
+                libraries.versionText(range.artifact()).orElseThrow().strip(),
+                range.startsAfter(version),
+                source,
+                libraries.versions().getOrDefault(source, "").strip()));
   }
 
   /** Returns name and release: {@code Spring Boot 2.1.2}. */

@@ -42,18 +42,17 @@ final class ProfiledEntriesTest {
     for (int round = 0; round < 300; round++) {
       List<ConfigFile> files =
           WEAKEST_FIRST.stream()
-              .map(
-                  path ->
-                      read(
-                          path,
-                          random.upTo(
-                              6,
-                              "a=1\n",
-                              "b=1\n",
-                              "%prod.a=1\n",
-                              "%eu.a=1\n",
-                              "%eu,prod.b=1\n",
-                              "%us.b=1\n")))
+              .map(path ->
+                  read(
+                      path,
+                      random.upTo(
+                          6,
+                          "a=1\n",
+                          "b=1\n",
+                          "%prod.a=1\n",
+                          "%eu.a=1\n",
+                          "%eu,prod.b=1\n",
+                          "%us.b=1\n")))
               .toList();
       List<String> active =
           List.of(random.oneOf("prod", "prod eu", "eu prod", "prod us").split(" ", -1));

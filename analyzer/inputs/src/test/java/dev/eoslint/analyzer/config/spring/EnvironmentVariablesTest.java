@@ -42,13 +42,12 @@ final class EnvironmentVariablesTest {
 
     assertThat(environment.views())
         .hasSize(2)
-        .allSatisfy(
-            view -> {
-              SpringProperty property = view.find(PREFIX).orElseThrow();
-              assertThat(property.value().text()).contains("from-manifest");
-              assertThat(property.site()).isEqualTo(MANIFEST);
-              assertThat(property.profile()).isEmpty();
-            });
+        .allSatisfy(view -> {
+          SpringProperty property = view.find(PREFIX).orElseThrow();
+          assertThat(property.value().text()).contains("from-manifest");
+          assertThat(property.site()).isEqualTo(MANIFEST);
+          assertThat(property.profile()).isEmpty();
+        });
   }
 
   @Test

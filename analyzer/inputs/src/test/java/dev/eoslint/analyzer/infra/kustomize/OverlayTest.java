@@ -30,10 +30,10 @@ final class OverlayTest {
             .with(
                 "base/kustomization.yaml",
                 """
-            resources: [app.yaml]
-            namePrefix: shop-
-            configMapGenerator: [{name: settings, literals: [A=1, B=2]}]
-            """)
+                resources: [app.yaml]
+                namePrefix: shop-
+                configMapGenerator: [{name: settings, literals: [A=1, B=2]}]
+                """)
             .with("base/app.yaml", withVariables("{name: A, value: 1}, {name: B, value: 2}"));
   }
 
@@ -42,12 +42,12 @@ final class OverlayTest {
       delimiter = ';',
       textBlock =
           """
-      {name: C, value: 3}; C 3 A 1 B 2
-      {name: B, value: 3}; B 3 A 1
-      {name: A, $patch: delete}; B 2
-      {name: A, value: null}; A B 2
-      {$patch: replace}, {name: C, value: 3}; C 3
-      """)
+          {name: C, value: 3}; C 3 A 1 B 2
+          {name: B, value: 3}; B 3 A 1
+          {name: A, $patch: delete}; B 2
+          {name: A, value: null}; A B 2
+          {$patch: replace}, {name: C, value: 3}; C 3
+          """)
   void strategicMergeJoinsVariablesByName(String items, String expected) {
     tree.with("prod/patch.yaml", withVariables(items));
 
@@ -61,12 +61,12 @@ final class OverlayTest {
       delimiter = ';',
       textBlock =
           """
-      name: orders; add; /-; {name: C, value: 3}; A 1 B 2 C 3
-      name: shop-.*rs; replace; /1/value; 3; A 1 B 3
-      kind: Deployment; remove; /0; ~; B 2
-      labelSelector: tier=back; add; ''; [{name: C, value: 3}]; C 3
-      labelSelector: tier=front; remove; /0; ~; A 1 B 2
-      """)
+          name: orders; add; /-; {name: C, value: 3}; A 1 B 2 C 3
+          name: shop-.*rs; replace; /1/value; 3; A 1 B 3
+          kind: Deployment; remove; /0; ~; B 2
+          labelSelector: tier=back; add; ''; [{name: C, value: 3}]; C 3
+          labelSelector: tier=front; remove; /0; ~; A 1 B 2
+          """)
   void jsonPatchChangesItsTargets(
       String target, String operation, String path, String value, String expected) {
     tree.with(

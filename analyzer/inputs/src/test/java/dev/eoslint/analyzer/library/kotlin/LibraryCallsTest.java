@@ -45,16 +45,15 @@ final class LibraryCallsTest {
   void eachRowUsesItsArgumentsOnceAndInOrder() {
     assertThat(DataTable.lines(LibraryCalls.class, "library-calls.txt"))
         .isNotEmpty()
-        .allSatisfy(
-            row ->
-                assertThat(
-                        Pattern.compile("\\$\\d")
-                            .matcher(row)
-                            .results()
-                            .map(MatchResult::group)
-                            .toList())
-                    .as(row)
-                    .doesNotHaveDuplicates()
-                    .isSorted());
+        .allSatisfy(row ->
+            assertThat(
+                    Pattern.compile("\\$\\d")
+                        .matcher(row)
+                        .results()
+                        .map(MatchResult::group)
+                        .toList())
+                .as(row)
+                .doesNotHaveDuplicates()
+                .isSorted());
   }
 }

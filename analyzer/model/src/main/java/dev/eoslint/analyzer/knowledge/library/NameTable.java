@@ -48,15 +48,14 @@ final class NameTable {
   /** Returns the parts of a table by their headings, so that a lookup need not join two names. */
   static <T> Map<String, Map<String, T>> byHeading(Map<String, T> table) {
     Map<String, Map<String, T>> parts = new HashMap<>();
-    table.forEach(
-        (key, row) -> {
-          int dot = key.lastIndexOf('.');
-          if (dot > 0) {
-            parts
-                .computeIfAbsent(key.substring(0, dot), heading -> new HashMap<>())
-                .put(key.substring(dot + 1), row);
-          }
-        });
+    table.forEach((key, row) -> {
+      int dot = key.lastIndexOf('.');
+      if (dot > 0) {
+        parts
+            .computeIfAbsent(key.substring(0, dot), heading -> new HashMap<>())
+            .put(key.substring(dot + 1), row);
+      }
+    });
     return Collections.unmodifiableMap(parts);
   }
 

@@ -46,9 +46,8 @@ public final class TransactionExceptions {
    */
   public static List<String> mayNeedAbort(String call, Collection<String> handled) {
     return handled.stream()
-        .filter(
-            exception ->
-                isAbortable(call, exception) || (call.equals(COMMIT) && failsSend(exception)))
+        .filter(exception ->
+            isAbortable(call, exception) || (call.equals(COMMIT) && failsSend(exception)))
         .sorted()
         .toList();
   }

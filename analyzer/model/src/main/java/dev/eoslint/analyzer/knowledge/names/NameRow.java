@@ -105,12 +105,11 @@ final class NameRow {
     Matcher matcher = pattern().matcher(text);
     Stream<? extends MatchResult> matches =
         partial ? matcher.results() : Stream.of(matcher).filter(Matcher::matches);
-    return matches.flatMap(
-        match ->
-            IntStream.rangeClosed(1, match.groupCount())
-                .mapToObj(match::group)
-                .filter(Objects::nonNull)
-                .limit(1));
+    return matches.flatMap(match ->
+        IntStream.rangeClosed(1, match.groupCount())
+            .mapToObj(match::group)
+            .filter(Objects::nonNull)
+            .limit(1));
   }
 
   private Pattern pattern() {

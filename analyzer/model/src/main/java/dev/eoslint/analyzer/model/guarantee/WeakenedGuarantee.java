@@ -72,13 +72,12 @@ public record WeakenedGuarantee(
     Map<String, Verdict> earlier = byTarget(old);
     List<WeakenedGuarantee> targets =
         byTarget(pipeline).entrySet().stream()
-            .flatMap(
-                it ->
-                    of(
-                        pipeline,
-                        it.getKey(),
-                        earlier.getOrDefault(it.getKey(), old.verdict()),
-                        it.getValue()))
+            .flatMap(it ->
+                of(
+                    pipeline,
+                    it.getKey(),
+                    earlier.getOrDefault(it.getKey(), old.verdict()),
+                    it.getValue()))
             .toList();
     return targets.isEmpty()
         ? of(pipeline, "", old.verdict(), pipeline.verdict()).toList()

@@ -71,12 +71,11 @@ public final class Attachments implements CallObserver, FrameworkModel {
     this.functions = new HandedCode(new IdleCode(libraries));
     this.assumed = new Deferred<>(() -> new AssumedAdvice(project, new IdleCode(libraries)).find());
     this.aspects =
-        new Deferred<>(
-            () ->
-                Stream.concat(
-                        new Aspects(project, new IdleCode(libraries), catalogue).find().stream(),
-                        new ClientHandlers(project).find().stream())
-                    .toList());
+        new Deferred<>(() ->
+            Stream.concat(
+                    new Aspects(project, new IdleCode(libraries), catalogue).find().stream(),
+                    new ClientHandlers(project).find().stream())
+                .toList());
   }
 
   @Override
@@ -170,9 +169,8 @@ public final class Attachments implements CallObserver, FrameworkModel {
         annotationsOf(callee),
         assumed.get().stream()
             .filter(advice -> advice.mayApply().test(callee))
-            .map(
-                advice ->
-                    new Event.Attached(advice.site(), advice.text(), "", Event.Matters.NEVER)));
+            .map(advice ->
+                new Event.Attached(advice.site(), advice.text(), "", Event.Matters.NEVER)));
   }
 
   private Stream<Event.Attached> annotationsOf(Callee callee) {

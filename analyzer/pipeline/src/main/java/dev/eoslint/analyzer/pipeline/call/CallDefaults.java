@@ -83,12 +83,11 @@ public final class CallDefaults {
     return !ReportingMethods.contains(call.method())
         && call.type()
             .map(JavaType::name)
-            .map(
-                type ->
-                    isUnderstood(type)
-                        && !type.endsWith("Exception")
-                        && !ofHarmlessLibrary.computeIfAbsent(type, harmless::contains)
-                        && call.guesser().matches(Guess.INSTRUMENTATION_TYPE, type))
+            .map(type ->
+                isUnderstood(type)
+                    && !type.endsWith("Exception")
+                    && !ofHarmlessLibrary.computeIfAbsent(type, harmless::contains)
+                    && call.guesser().matches(Guess.INSTRUMENTATION_TYPE, type))
             .orElseGet(() -> call.is(Guess.COUNTING_METHOD));
   }
 

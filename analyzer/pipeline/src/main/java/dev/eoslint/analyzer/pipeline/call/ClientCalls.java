@@ -122,17 +122,15 @@ public record ClientCalls(FactCollector facts) {
         statuses(producer, InTransaction.class, commit)
             .flatMap(open -> open.caught().stream())
             .filter(caught -> caught.onlyReports() || caught.leftOut().isPresent())
-            .filter(
-                caught ->
-                    !Failures.isOfFuture(caught.simpleName())
-                        && !Failures.isOfBadRecord(caught.simpleName()))
+            .filter(caught ->
+                !Failures.isOfFuture(caught.simpleName())
+                    && !Failures.isOfBadRecord(caught.simpleName()))
             .sorted(Comparator.comparing(ProducerState.Caught::handler))
-            .map(
-                caught ->
-                    Grounds.broken(
-                        Harm.LOSS,
-                        caught.handler(),
-                        "%s is swallowed and the transaction is still committed."
-                            .formatted(caught.simpleName()))));
+            .map(caught ->
+                Grounds.broken(
+                    Harm.LOSS,
+                    caught.handler(),
+                    "%s is swallowed and the transaction is still committed."
+                        .formatted(caught.simpleName()))));
   }
 }

@@ -78,13 +78,12 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
         Syntax.typed(variable, call.frame()).local().stream().flatMap(LocalSymbol::uses).toList();
     return Syntax.methodAround(call.site(), call.frame()).stream()
         .flatMap(method -> method.find(Expression.class))
-        .flatMap(
-            code ->
-                code instanceof Expression.Call getter
-                        && getter.arguments().isEmpty()
-                        && Guess.PAYLOAD_GETTER.matches(getter.name())
-                    ? getter.scope().stream()
-                    : code.arguments().stream())
+        .flatMap(code ->
+            code instanceof Expression.Call getter
+                    && getter.arguments().isEmpty()
+                    && Guess.PAYLOAD_GETTER.matches(getter.name())
+                ? getter.scope().stream()
+                : code.arguments().stream())
         .anyMatch(uses::contains);
   }
 
@@ -139,11 +138,10 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
         local
             .flatMap(AbstractValue::typeIfOpaque)
             .map(JavaType::simpleName)
-            .or(
-                () ->
-                    Syntax.typed(link, call.frame())
-                        .ownField()
-                        .map(field -> field.declaration().type().simpleName()))
+            .or(() ->
+                Syntax.typed(link, call.frame())
+                    .ownField()
+                    .map(field -> field.declaration().type().simpleName()))
             .or(() -> variable)
             .orElse("");
     boolean data =

@@ -137,10 +137,9 @@ public final class CommandEffects implements CallObserver, FlowTracker {
       return Optional.of(Check.Kind.UNTRACKED);
     }
     return Optional.of(Check.Kind.UNSEEN_LOOKUP)
-        .filter(
-            any ->
-                role == Commands.Role.HARMLESS
-                    && target.guesser().matches(Guess.DUPLICATE_LOOKUP, call.method()));
+        .filter(any ->
+            role == Commands.Role.HARMLESS
+                && target.guesser().matches(Guess.DUPLICATE_LOOKUP, call.method()));
   }
 
   private static Store storeOf(Collaborator target) {

@@ -72,14 +72,11 @@ final class CommandKeys {
       namesOf(index, code, call)
           .filter(CommandKeys::isKey)
           .findFirst()
-          .ifPresent(
-              name ->
-                  keys.add(
-                      IdempotencyKey.of(
-                              "the key '%s'".formatted(name),
-                              wrappedRandom(code).orElse(value),
-                              call)
-                          .agreedIf(false)));
+          .ifPresent(name ->
+              keys.add(
+                  IdempotencyKey.of(
+                          "the key '%s'".formatted(name), wrappedRandom(code).orElse(value), call)
+                      .agreedIf(false)));
       Draft request = new CallObjects(call).draftOf(value).orElseGet(Draft::empty);
       if (request.body().isEmpty() && value.text().isEmpty()) {
         request.body(value);
@@ -141,10 +138,8 @@ final class CommandKeys {
         return Stream.of(getter.name());
       }
       return Stream.concat(getter.scope().stream(), getter.arguments().stream().limit(1))
-          .flatMap(
-              part ->
-                  Stream.concat(
-                      ConstantTexts.of(part, code.in()).stream(), namesIn(code.part(part))));
+          .flatMap(part ->
+              Stream.concat(ConstantTexts.of(part, code.in()).stream(), namesIn(code.part(part))));
     } else if (value instanceof Expression.Creation made) {
       return made.type().simpleName().equals("String")
           ? code.arguments().flatMap(CommandKeys::namesIn)

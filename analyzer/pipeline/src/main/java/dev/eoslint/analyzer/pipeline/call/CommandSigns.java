@@ -42,11 +42,10 @@ record CommandSigns(Invocation call, Collaborator target) {
             && !name.hasOnly(Guess.IN_MEMORY_VERB)
             && !name.hasOnly(Guess.DISPATCHING_VERB))
         || Words.of(target.describe(call.method())).stream()
-            .anyMatch(
-                word ->
-                    target.namesSystem(word)
-                        && !Guess.LOCAL_OR_REMOTE_WORD.matches(word)
-                        && !(word.equals("service") && makesResult(name)));
+            .anyMatch(word ->
+                target.namesSystem(word)
+                    && !Guess.LOCAL_OR_REMOTE_WORD.matches(word)
+                    && !(word.equals("service") && makesResult(name)));
   }
 
   /**

@@ -150,20 +150,15 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
                     Guess.KAFKA_WORD, target.describe(call.method()).replace("DeadLetter", "Dlq"));
     return named
         || call.arguments().stream()
-            .anyMatch(
-                each ->
-                    UnseenCalls.isClient(each, call.state())
-                        || isProducerRecord(each, call.state()));
+            .anyMatch(each ->
+                UnseenCalls.isClient(each, call.state()) || isProducerRecord(each, call.state()));
   }
 
   private static boolean isProducerRecord(AbstractValue value, State state) {
     return value
         .typeIfOpaque()
-        .or(
-            () ->
-                state
-                    .object(value, HeapObject.LibraryObject.class)
-                    .map(HeapObject.LibraryObject::type))
+        .or(() ->
+            state.object(value, HeapObject.LibraryObject.class).map(HeapObject.LibraryObject::type))
         .filter(type -> type.simpleName().equals("ProducerRecord"))
         .isPresent();
   }
@@ -287,14 +282,13 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
     /** In {@code producer.send(settle(bet))}, the method is likely to convert the record. */
     private boolean buildsWhatIsSent() {
       return Syntax.expressionsAround(call.site(), call.frame()).stream()
-          .anyMatch(
-              code ->
-                  code instanceof Expression.Call outer
-                      && outer.name().equals("send")
-                      && outer.arguments().stream()
-                          .limit(1)
-                          .map(Expression::site)
-                          .anyMatch(call.site()::equals));
+          .anyMatch(code ->
+              code instanceof Expression.Call outer
+                  && outer.name().equals("send")
+                  && outer.arguments().stream()
+                      .limit(1)
+                      .map(Expression::site)
+                      .anyMatch(call.site()::equals));
     }
 
     private boolean changes() {

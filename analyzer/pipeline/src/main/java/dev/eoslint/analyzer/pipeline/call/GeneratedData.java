@@ -17,10 +17,8 @@ final class GeneratedData {
 
   static boolean isAccessedBy(JavaType type, String method, int arguments) {
     return type.generated()
-        .filter(
-            generated ->
-                isMessage(generated)
-                    || onlyAccesses(generated.methodsInAncestry(method, arguments)))
+        .filter(generated ->
+            isMessage(generated) || onlyAccesses(generated.methodsInAncestry(method, arguments)))
         .isPresent();
   }
 
@@ -28,37 +26,33 @@ final class GeneratedData {
   private static boolean isMessage(TypeSymbol type) {
     return (type.declaration().methods().isEmpty() && type.superTypes().isEmpty())
         || type.superTypeNames().stream()
-            .anyMatch(
-                name ->
-                    name.startsWith("org.apache.avro.specific.")
-                        || name.startsWith("com.google.protobuf.GeneratedMessage"));
+            .anyMatch(name ->
+                name.startsWith("org.apache.avro.specific.")
+                    || name.startsWith("com.google.protobuf.GeneratedMessage"));
   }
 
   private static boolean onlyAccesses(List<MethodSymbol> overloads) {
     return !overloads.isEmpty()
         && overloads.stream()
-            .allMatch(
-                each ->
-                    each.owner().isConcreteClass()
-                        && each.declaration().body().isPresent()
-                        && each.find(Expression.Call.class)
-                            .allMatch(
-                                call ->
-                                    ON_COLLECTIONS.contains(call.name())
-                                        && !isOnClient(call, each.owner())));
+            .allMatch(each ->
+                each.owner().isConcreteClass()
+                    && each.declaration().body().isPresent()
+                    && each.find(Expression.Call.class)
+                        .allMatch(call ->
+                            ON_COLLECTIONS.contains(call.name())
+                                && !isOnClient(call, each.owner())));
   }
 
   /** A client has methods called {@code put} and {@code get} too. */
   private static boolean isOnClient(Expression.Call call, TypeSymbol owner) {
     return call.scope()
         .flatMap(Expression::variableName)
-        .map(
-            name ->
-                new TypedExpression(call, owner)
-                    .receiver()
-                    .flatMap(TypedExpression::field)
-                    .map(field -> field.type().name())
-                    .orElse(name))
+        .map(name ->
+            new TypedExpression(call, owner)
+                .receiver()
+                .flatMap(TypedExpression::field)
+                .map(field -> field.type().name())
+                .orElse(name))
         .filter(type -> type.startsWith("java.util.") || type.endsWith("JsonNullable"))
         .isEmpty();
   }

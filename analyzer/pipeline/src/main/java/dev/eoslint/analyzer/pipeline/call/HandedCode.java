@@ -61,16 +61,15 @@ final class HandedCode {
     return call.type()
         .flatMap(JavaType::symbol)
         .flatMap(type -> TaskHooks.calledBy(type, call.method(), call.arguments().size()))
-        .map(
-            hook ->
-                new Event.Attached(
-                    hook.declaration().nameSite(),
-                    "'%s', which is not in the sources, calls this method and may catch its failures."
-                        .formatted(call.method()),
-                    hook.owner().ancestry().stream().anyMatch(TypeSymbol::isOutline)
-                        ? "Review what the base class does with a failure."
-                        : "Include the sources of the base class, or review what it does with a failure.",
-                    Event.Matters.ALWAYS));
+        .map(hook ->
+            new Event.Attached(
+                hook.declaration().nameSite(),
+                "'%s', which is not in the sources, calls this method and may catch its failures."
+                    .formatted(call.method()),
+                hook.owner().ancestry().stream().anyMatch(TypeSymbol::isOutline)
+                    ? "Review what the base class does with a failure."
+                    : "Include the sources of the base class, or review what it does with a failure.",
+                Event.Matters.ALWAYS));
   }
 
   /** A null check or a logger does not call the function that it is given. */
@@ -119,13 +118,11 @@ final class HandedCode {
     return type.allSuperTypes()
             .anyMatch(
                 parent -> parent.symbol().isEmpty() && !Guess.DATA_SUPERTYPE.matches(parent.name()))
-        && type.declaredMethods(
-                method ->
-                    (method.modifiers().contains("public")
-                            || method.modifiers().contains("protected"))
-                        && !method.isConstructor()
-                        && !method.isStatic()
-                        && !method.isGenerated())
+        && type.declaredMethods(method ->
+                (method.modifiers().contains("public") || method.modifiers().contains("protected"))
+                    && !method.isConstructor()
+                    && !method.isStatic()
+                    && !method.isGenerated())
             .anyMatch(method -> !idleCode.isIdle(method));
   }
 }

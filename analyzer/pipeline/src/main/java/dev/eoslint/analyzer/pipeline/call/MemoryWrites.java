@@ -48,27 +48,24 @@ final class MemoryWrites {
         .flatMap(code -> Indirections.variableOf(code, call.frame()))
         .flatMap(TypedExpression::variable)
         .filter(variable -> !(variable instanceof FieldSymbol field) || isLasting(field, call))
-        .map(
-            variable ->
-                LibraryTypes.isConcurrentQueue(call.typeName())
-                    ? Event.Plain.ENQUEUES
-                    : new Event.Remembers(variable, CLAIMING.contains(call.method())));
+        .map(variable ->
+            LibraryTypes.isConcurrentQueue(call.typeName())
+                ? Event.Plain.ENQUEUES
+                : new Event.Remembers(variable, CLAIMING.contains(call.method())));
   }
 
   /** Offsets and the futures of sends are what a correct loop collects. */
   private static boolean holdsProtocol(Invocation call) {
     return call.arguments().stream()
-        .flatMap(
-            argument ->
-                Stream.concat(
-                    argument.typeIfOpaque().stream(),
-                    call.state().objects(argument, HeapObject.LibraryObject.class).stream()
-                        .map(HeapObject.LibraryObject::type)))
-        .anyMatch(
-            type ->
-                type.is(KafkaTypes.TOPIC_PARTITION)
-                    || type.is(KafkaTypes.OFFSET_AND_METADATA)
-                    || type.simpleName().endsWith("Future"));
+        .flatMap(argument ->
+            Stream.concat(
+                argument.typeIfOpaque().stream(),
+                call.state().objects(argument, HeapObject.LibraryObject.class).stream()
+                    .map(HeapObject.LibraryObject::type)))
+        .anyMatch(type ->
+            type.is(KafkaTypes.TOPIC_PARTITION)
+                || type.is(KafkaTypes.OFFSET_AND_METADATA)
+                || type.simpleName().endsWith("Future"));
   }
 
   /**

@@ -76,10 +76,8 @@ public final class UnreadCalls {
     }
     if (inTopology || frame.detachments() > 0) {
       describe(call)
-          .ifPresent(
-              unread ->
-                  outside.merge(
-                      call.site(), unread, (one, other) -> one.inProcess() ? other : one));
+          .ifPresent(unread ->
+              outside.merge(call.site(), unread, (one, other) -> one.inProcess() ? other : one));
     }
     List<TransactionBoundary> boundaries = SynchronizedTransactions.boundariesAround(frame);
     if (!boundaries.isEmpty()) {
@@ -114,17 +112,14 @@ public final class UnreadCalls {
   /** Records the calls whose transaction is only known once all pipelines have been analyzed. */
   public void finish() {
     facts.flows().all().stream()
-        .filter(
-            flow ->
-                flow.claims().stream()
-                    .anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION))
-        .forEach(
-            flow ->
-                Stream.concat(
-                        flow.unseenWork().gaps().stream().flatMap(gap -> callOf(gap).stream()),
-                        flow.grounds().gaps().stream()
-                            .flatMap(gap -> Stream.ofNullable(outside.get(gap.site()))))
-                    .forEach(call -> facts.see(call.in(List.of(flow.entry())))));
+        .filter(flow ->
+            flow.claims().stream().anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION))
+        .forEach(flow ->
+            Stream.concat(
+                    flow.unseenWork().gaps().stream().flatMap(gap -> callOf(gap).stream()),
+                    flow.grounds().gaps().stream()
+                        .flatMap(gap -> Stream.ofNullable(outside.get(gap.site()))))
+                .forEach(call -> facts.see(call.in(List.of(flow.entry())))));
     for (InDatabase each : waiting) {
       List<Site> begins = facts.synchronizedTransactions().beginsAmong(each.boundaries());
       if (!begins.isEmpty()) {
@@ -153,26 +148,24 @@ public final class UnreadCalls {
   private Optional<UnreadCall> describe(UnfollowedCall call) {
     return unseen
         .describe(call, /* command= */ false)
-        .filter(
-            what ->
-                what.risk() == Event.Risk.PAST_A_LIMIT
-                    || what.risk() == Event.Risk.HOLDS_CLIENT
-                    || what.risk().mayHaveEffect(Syntax.isDropped(call.site(), call.frame())))
-        .map(
-            what ->
-                new UnreadCall(
-                    call.site(),
-                    "%s runs in a transaction, and %s."
-                        .formatted(
-                            what.isFunction() ? "This function" : "'" + what.call() + "'",
-                            what.obstacle().predicate()),
-                    what.obstacle().remedy(),
-                    what.risk() != Event.Risk.HOLDS_CLIENT && staysInProcess(call),
-                    List.of(),
-                    call.type()
-                        .filter(type -> type.symbol().isEmpty() && !type.isVariable())
-                        .map(JavaType::name)
-                        .filter(name -> !name.startsWith("java."))));
+        .filter(what ->
+            what.risk() == Event.Risk.PAST_A_LIMIT
+                || what.risk() == Event.Risk.HOLDS_CLIENT
+                || what.risk().mayHaveEffect(Syntax.isDropped(call.site(), call.frame())))
+        .map(what ->
+            new UnreadCall(
+                call.site(),
+                "%s runs in a transaction, and %s."
+                    .formatted(
+                        what.isFunction() ? "This function" : "'" + what.call() + "'",
+                        what.obstacle().predicate()),
+                what.obstacle().remedy(),
+                what.risk() != Event.Risk.HOLDS_CLIENT && staysInProcess(call),
+                List.of(),
+                call.type()
+                    .filter(type -> type.symbol().isEmpty() && !type.isVariable())
+                    .map(JavaType::name)
+                    .filter(name -> !name.startsWith("java."))));
   }
 
   /**
@@ -191,12 +184,10 @@ public final class UnreadCalls {
     return state.isCode(value)
         && state
             .projectTypeOf(value)
-            .filter(
-                type ->
-                    type.superTypeNames().stream()
-                        .noneMatch(
-                            name ->
-                                name.startsWith("java.util.") || name.equals("java.lang.Runnable")))
+            .filter(type ->
+                type.superTypeNames().stream()
+                    .noneMatch(
+                        name -> name.startsWith("java.util.") || name.equals("java.lang.Runnable")))
             .isEmpty();
   }
 
@@ -208,12 +199,10 @@ public final class UnreadCalls {
       return true;
     } else if (call.type()
         .flatMap(JavaType::symbol)
-        .filter(
-            type ->
-                call.arguments().stream().noneMatch(argument -> isFunction(argument, call.state()))
-                    && idle.computeIfAbsent(
-                        Map.entry(type, call.method()),
-                        first -> idleCode.isIdle(type, call.method())))
+        .filter(type ->
+            call.arguments().stream().noneMatch(argument -> isFunction(argument, call.state()))
+                && idle.computeIfAbsent(
+                    Map.entry(type, call.method()), first -> idleCode.isIdle(type, call.method())))
         .isPresent()) {
       return true;
     } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {

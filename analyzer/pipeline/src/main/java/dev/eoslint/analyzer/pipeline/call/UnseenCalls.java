@@ -44,14 +44,13 @@ public record UnseenCalls(CallDefaults defaults) {
         .filter(risk -> !command || risk != Risk.COMPUTES)
         .or(() -> Optional.of(Risk.EFFECT).filter(any -> command))
         .map(risk -> risk.isWork(true) && seemsToSend(call) ? Risk.SENDS : risk)
-        .map(
-            risk ->
-                new Event.Unseen(
-                    name,
-                    risk,
-                    call.type().filter(type -> type.symbol().isEmpty()).map(JavaType::name),
-                    UnseenReasons.of(call),
-                    false));
+        .map(risk ->
+            new Event.Unseen(
+                name,
+                risk,
+                call.type().filter(type -> type.symbol().isEmpty()).map(JavaType::name),
+                UnseenReasons.of(call),
+                false));
   }
 
   /** Returns whether a call saves something in a database transaction, and so in its database. */
@@ -136,10 +135,8 @@ public record UnseenCalls(CallDefaults defaults) {
     }
     return defaults
         .of(outward)
-        .filter(
-            risk ->
-                call.type().isPresent()
-                    || !(isInBuilderChain(call) || DataOrigins.areFilledBy(call)));
+        .filter(risk ->
+            call.type().isPresent() || !(isInBuilderChain(call) || DataOrigins.areFilledBy(call)));
   }
 
   /**
@@ -151,10 +148,9 @@ public record UnseenCalls(CallDefaults defaults) {
         && call.method().startsWith("write")
         && Syntax.argumentsAt(call.site(), call.frame())
             .flatMap(argument -> Syntax.initialiserOf(argument, call.frame()).stream())
-            .anyMatch(
-                value ->
-                    value instanceof Expression.Creation made
-                        && LibraryName.IN_MEMORY_OUTPUT.matches(made.type().simpleName()));
+            .anyMatch(value ->
+                value instanceof Expression.Creation made
+                    && LibraryName.IN_MEMORY_OUTPUT.matches(made.type().simpleName()));
   }
 
   private static boolean isOnBlank(UnfollowedCall call) {
@@ -180,12 +176,11 @@ public record UnseenCalls(CallDefaults defaults) {
     int arguments = call.arguments().size();
     return inner
         .outer()
-        .map(
-            outer ->
-                outer.methods(call.method(), arguments).isEmpty()
-                    && (CallDefaults.libraryParentsOf(outer).isEmpty()
-                        || defaults.inheritsHarmless(outer, call.method(), arguments))
-                    && outerClassesAreHarmless(outer, call))
+        .map(outer ->
+            outer.methods(call.method(), arguments).isEmpty()
+                && (CallDefaults.libraryParentsOf(outer).isEmpty()
+                    || defaults.inheritsHarmless(outer, call.method(), arguments))
+                && outerClassesAreHarmless(outer, call))
         .orElse(true);
   }
 
@@ -227,12 +222,11 @@ public record UnseenCalls(CallDefaults defaults) {
    */
   private static boolean usesData(AbstractValue argument, State state) {
     return state.objects(argument, HeapObject.Closure.class).stream()
-        .anyMatch(
-            closure ->
-                Syntax.partsOf(closure.code()).stream()
-                    .flatMap(part -> part.variableName().stream())
-                    .flatMap(name -> Stream.ofNullable(closure.captured().get(name)))
-                    .anyMatch(value -> !Sources.of(value, state).isEmpty()));
+        .anyMatch(closure ->
+            Syntax.partsOf(closure.code()).stream()
+                .flatMap(part -> part.variableName().stream())
+                .flatMap(name -> Stream.ofNullable(closure.captured().get(name)))
+                .anyMatch(value -> !Sources.of(value, state).isEmpty()));
   }
 
   /** A library's object holds record data after {@code request.setBody(record.value())}. */
@@ -240,25 +234,23 @@ public record UnseenCalls(CallDefaults defaults) {
     Set<LocalSymbol> given =
         Syntax.argumentsAt(call.site(), call.frame())
             .flatMap(argument -> Syntax.typed(argument, call.frame()).local().stream())
-            .filter(
-                local ->
-                    local
-                        .declaration()
-                        .initialiser()
-                        .filter(Expression.Creation.class::isInstance)
-                        .isPresent())
+            .filter(local ->
+                local
+                    .declaration()
+                    .initialiser()
+                    .filter(Expression.Creation.class::isInstance)
+                    .isPresent())
             .collect(Collectors.toSet());
     return !given.isEmpty()
         && Syntax.methodAround(call.site(), call.frame()).stream()
             .flatMap(method -> method.find(Expression.Call.class))
             .filter(setter -> setter.site().compareTo(call.site()) < 0)
-            .filter(
-                setter ->
-                    setter
-                        .scope()
-                        .flatMap(request -> Syntax.typed(request, call.frame()).local())
-                        .filter(given::contains)
-                        .isPresent())
+            .filter(setter ->
+                setter
+                    .scope()
+                    .flatMap(request -> Syntax.typed(request, call.frame()).local())
+                    .filter(given::contains)
+                    .isPresent())
             .flatMap(setter -> setter.arguments().stream())
             .flatMap(argument -> Syntax.partsOf(argument).stream())
             .flatMap(part -> part.simpleName().flatMap(call.state()::variable).stream())
@@ -269,12 +261,11 @@ public record UnseenCalls(CallDefaults defaults) {
   static boolean isInBuilderChain(UnfollowedCall call) {
     return Syntax.expressionsAround(call.site(), call.frame()).stream()
         .filter(chain -> Syntax.startTogether(chain.site(), call.site()))
-        .anyMatch(
-            chain ->
-                chain instanceof Expression.Call last
-                    && (last.name().equals("build")
-                        || startsWithNewBuilder(last)
-                        || (endsWithSetter(last, call) && startsWithBuilderMethod(last))));
+        .anyMatch(chain ->
+            chain instanceof Expression.Call last
+                && (last.name().equals("build")
+                    || startsWithNewBuilder(last)
+                    || (endsWithSetter(last, call) && startsWithBuilderMethod(last))));
   }
 
   /**
@@ -284,10 +275,8 @@ public record UnseenCalls(CallDefaults defaults) {
   private static boolean endsWithSetter(Expression.Call link, UnfollowedCall call) {
     return Stream.of("set", "add", "put", "with").anyMatch(link.name()::startsWith)
         && Syntax.expressionsAround(call.site(), call.frame()).stream()
-            .noneMatch(
-                outer ->
-                    outer instanceof Expression.Call next
-                        && next.scope().equals(Optional.of(link)));
+            .noneMatch(outer ->
+                outer instanceof Expression.Call next && next.scope().equals(Optional.of(link)));
   }
 
   private static boolean startsWithBuilderMethod(Expression chain) {
@@ -308,10 +297,9 @@ public record UnseenCalls(CallDefaults defaults) {
             value.typeIfOpaque().stream(),
             state.objects(value, HeapObject.LibraryObject.class).stream()
                 .map(HeapObject.LibraryObject::type))
-        .anyMatch(
-            type ->
-                KafkaTypes.isProducer(Optional.of(type))
-                    || KafkaTypes.isConsumer(Optional.of(type))
-                    || HANDLES.contains(type.simpleName()));
+        .anyMatch(type ->
+            KafkaTypes.isProducer(Optional.of(type))
+                || KafkaTypes.isConsumer(Optional.of(type))
+                || HANDLES.contains(type.simpleName()));
   }
 }

@@ -51,14 +51,12 @@ final class UntypedReceivers {
     return OperationName.of(call.method()).mayAdd()
         && Syntax.isDropped(call.site(), call.frame())
         && Syntax.receiverAt(call.site(), call.frame())
-            .filter(
-                receiver ->
-                    receiver.arguments().stream()
-                            .anyMatch(Expression.ClassLiteral.class::isInstance)
-                        || Syntax.typed(receiver, call.frame())
-                            .local()
-                            .filter(local -> local.declaration().type().isInferred())
-                            .isPresent())
+            .filter(receiver ->
+                receiver.arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance)
+                    || Syntax.typed(receiver, call.frame())
+                        .local()
+                        .filter(local -> local.declaration().type().isInferred())
+                        .isPresent())
             .isPresent();
   }
 }

@@ -53,10 +53,9 @@ record CommitExemptions(FlowCode code, Search search, FactCollector facts) {
     }
     boolean holdsBack =
         plan.container()
-            .map(
-                it ->
-                    it.commit() == Container.Commit.ON_ACKNOWLEDGMENT
-                        || it.commit() == Container.Commit.IMMEDIATELY)
+            .map(it ->
+                it.commit() == Container.Commit.ON_ACKNOWLEDGMENT
+                    || it.commit() == Container.Commit.IMMEDIATELY)
             .orElseGet(() -> !plan.autoCommit());
     boolean choosesOffsets =
         switch (candidate.kind()) {
@@ -99,13 +98,11 @@ record CommitExemptions(FlowCode code, Search search, FactCollector facts) {
 
   /** A commit without arguments covers all that was polled, and an acknowledgment all before it. */
   private boolean commitsWholePolls() {
-    return code.events(
-            event ->
-                event.calls("commitSync", "commitAsync") || event.is(Operation.Basic.ACKNOWLEDGE))
-        .filter(
-            commit ->
-                commit.frame().detachments()
-                    == code.loop().map(loop -> loop.poll().frame().detachments()).orElse(0))
+    return code.events(event ->
+            event.calls("commitSync", "commitAsync") || event.is(Operation.Basic.ACKNOWLEDGE))
+        .filter(commit ->
+            commit.frame().detachments()
+                == code.loop().map(loop -> loop.poll().frame().detachments()).orElse(0))
         .flatMap(commit -> code.trace().calls().at(commit.site()))
         .anyMatch(commit -> commit.arguments() == 0);
   }
@@ -119,13 +116,12 @@ record CommitExemptions(FlowCode code, Search search, FactCollector facts) {
     }
     return code.producersAt(send).anyMatch(producer -> !producer.identities().isEmpty())
         || code.events(event -> event.site().equals(send))
-            .anyMatch(
-                event ->
-                    (step.isEmpty() && !Transactions.around(event.frame()).kafka().isEmpty())
-                        || event.has(Event.Trait.PERHAPS_IN_TRANSACTION)
-                        || event
-                            .as(Event.ClientCall.class)
-                            .filter(call -> !call.transactions().isEmpty())
-                            .isPresent());
+            .anyMatch(event ->
+                (step.isEmpty() && !Transactions.around(event.frame()).kafka().isEmpty())
+                    || event.has(Event.Trait.PERHAPS_IN_TRANSACTION)
+                    || event
+                        .as(Event.ClientCall.class)
+                        .filter(call -> !call.transactions().isEmpty())
+                        .isPresent());
   }
 }

@@ -68,11 +68,8 @@ public final class Decision {
     CommitExemptions exemptions = new CommitExemptions(code, search, facts);
     List<Suspects.Found> suspects = found.stream().map(exemptions::withoutLateCallback).toList();
     suspects.forEach(each -> candidates.add(each.candidate()));
-    suspects.forEach(
-        each ->
-            exemptions
-                .exemptionOf(each.candidate(), each.plan())
-                .ifPresent(each.candidate()::exempt));
+    suspects.forEach(each ->
+        exemptions.exemptionOf(each.candidate(), each.plan()).ifPresent(each.candidate()::exempt));
     candidates.stream()
         .filter(candidate -> candidate.kind() == Suspect.Kind.CALL)
         .forEach(this::list);
@@ -81,9 +78,8 @@ public final class Decision {
           .filter(this::isHarm)
           .filter(each -> !isFailureOfPost(each))
           .map(each -> Punctuators.blame(each, code))
-          .forEach(
-              each ->
-                  losses.add(weights.withDefaults(Loss.of(each, part, candidateAt(each.site())))));
+          .forEach(each ->
+              losses.add(weights.withDefaults(Loss.of(each, part, candidateAt(each.site())))));
     }
     suspects.stream()
         .filter(each -> each.candidate().kind() != Suspect.Kind.CALL)
@@ -273,10 +269,9 @@ public final class Decision {
                     .thenComparing(loss -> !loss.assumption().isEmpty())
                     .thenComparing(loss -> !loss.isFound())
                     .thenComparing(Loss::cause)
-                    .thenComparing(
-                        loss ->
-                            !loss.violation().isOfSend()
-                                && code.effectAt(loss.step().site()).isEmpty()));
+                    .thenComparing(loss ->
+                        !loss.violation().isOfSend()
+                            && code.effectAt(loss.step().site()).isEmpty()));
     Loss loss = worst.orElse(same.get(0));
     String text =
         code.onlyProduces()
@@ -285,9 +280,8 @@ public final class Decision {
     Refutations.Reason reason =
         sharedCauses
             .of(loss, losses)
-            .orElseGet(
-                () ->
-                    new Refutations.Reason(Outcome.REPORTED, new LossTexts(code).ofReported(loss)));
+            .orElseGet(() ->
+                new Refutations.Reason(Outcome.REPORTED, new LossTexts(code).ofReported(loss)));
     Site site = loss.site();
     Optional<EvidenceClass> evidence =
         worst.flatMap(reported -> evidenceOf(reported, same, candidate));
@@ -327,11 +321,10 @@ public final class Decision {
       Loss reported, List<Loss> same, Optional<SuspectCandidate> candidate) {
     Stake stake = weights.stakeOf(reported);
     return same.stream()
-        .filter(
-            loss ->
-                loss.cause() == reported.cause()
-                    && weights.stakeOf(loss) == stake
-                    && sharedCauses.of(loss, losses).isEmpty())
+        .filter(loss ->
+            loss.cause() == reported.cause()
+                && weights.stakeOf(loss) == stake
+                && sharedCauses.of(loss, losses).isEmpty())
         .map(loss -> new LossEvidence(code).of(loss, candidate))
         .min(Comparator.comparingInt(evidence -> evidence.map(Enum::ordinal).orElse(-1)))
         .flatMap(Function.identity());

@@ -53,9 +53,8 @@ record DualWrites(FlowCode code, Search search) {
       return Optional.empty();
     }
     Optional<TracedStep> mark =
-        code.events(
-                event ->
-                    event.is(Operation.Basic.DATABASE_WRITE) && event.site().equals(lost.other()))
+        code.events(event ->
+                event.is(Operation.Basic.DATABASE_WRITE) && event.site().equals(lost.other()))
             .flatMap(event -> event.step().stream())
             .findFirst();
     return code.events(event -> event.isSend() && search.isAt(lost.step(), event))

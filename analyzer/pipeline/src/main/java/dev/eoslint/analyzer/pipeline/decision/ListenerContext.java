@@ -133,11 +133,10 @@ record ListenerContext(FlowCode code, Search search, Delivery delivery) {
     return code.events(event -> event.isSend() && event.site().equals(harm.site()))
         .flatMap(event -> event.step().stream())
         .findFirst()
-        .map(
-            send ->
-                harm.in(
-                    new HarmContext.Send(send.topic(), delivery.listener(), false, handlers),
-                    Producers.explain(send, Mistake.UNCONFIRMED_SEND)))
+        .map(send ->
+            harm.in(
+                new HarmContext.Send(send.topic(), delivery.listener(), false, handlers),
+                Producers.explain(send, Mistake.UNCONFIRMED_SEND)))
         .orElse(harm);
   }
 
@@ -181,19 +180,17 @@ record ListenerContext(FlowCode code, Search search, Delivery delivery) {
   /** Where a proxy takes the failure, there is no handler that could rethrow it. */
   private Optional<Explanation> ofProxy(Site handler) {
     return code.methods().stream()
-        .flatMap(
-            method ->
-                Stream.concat(
-                    method.declaration().annotations().stream(),
-                    method.owner().declaration().annotations().stream()))
+        .flatMap(method ->
+            Stream.concat(
+                method.declaration().annotations().stream(),
+                method.owner().declaration().annotations().stream()))
         .filter(each -> each.site().equals(handler))
         .findFirst()
-        .flatMap(
-            each ->
-                switch (each.simpleName()) {
-                  case "TransactionalEventListener" -> Optional.of(AFTER_COMMIT);
-                  case "CircuitBreaker", "RateLimiter", "Bulkhead" -> Optional.of(FAILED_FUTURE);
-                  default -> Optional.empty();
-                });
+        .flatMap(each ->
+            switch (each.simpleName()) {
+              case "TransactionalEventListener" -> Optional.of(AFTER_COMMIT);
+              case "CircuitBreaker", "RateLimiter", "Bulkhead" -> Optional.of(FAILED_FUTURE);
+              default -> Optional.empty();
+            });
   }
 }

@@ -34,27 +34,24 @@ record LocalFailures(FlowCode code, List<SuspectCandidate> suspects) {
   /** Returns whether {@code handler} goes on after a read of another system has failed. */
   boolean hidesLookup(SuspectCandidate handler) {
     return handler.tolerated().isPresent()
-        && code.events(
-                event ->
-                    event.isWithin(handler.tolerated().get()) && !event.isWithin(handler.site()))
-            .anyMatch(
-                event ->
-                    Accesses.effectOf(event)
-                            .filter(it -> it.repetition() == Effect.Repetition.READS_ONLY)
-                            .isPresent()
-                        || event
-                            .as(Event.Unseen.class)
-                            .filter(it -> Guess.REMOTE_CALL.matches(it.call()))
-                            .isPresent());
+        && code.events(event ->
+                event.isWithin(handler.tolerated().get()) && !event.isWithin(handler.site()))
+            .anyMatch(event ->
+                Accesses.effectOf(event)
+                        .filter(it -> it.repetition() == Effect.Repetition.READS_ONLY)
+                        .isPresent()
+                    || event
+                        .as(Event.Unseen.class)
+                        .filter(it -> Guess.REMOTE_CALL.matches(it.call()))
+                        .isPresent());
   }
 
   private Optional<Statement.Try> attemptOf(Loss loss) {
     return code.events(event -> event.site().equals(loss.violation().other()))
-        .flatMap(
-            failed ->
-                Stream.concat(
-                    Syntax.declaredAround(loss.site(), failed.frame().type()).stream(),
-                    failed.frame().entered().stream()))
+        .flatMap(failed ->
+            Stream.concat(
+                Syntax.declaredAround(loss.site(), failed.frame().type()).stream(),
+                failed.frame().entered().stream()))
         .filter(method -> method.declaration().site().contains(loss.site()))
         .flatMap(method -> method.declaration().body().stream())
         .flatMap(body -> TreeWalk.find(Statement.Try.class, body))
@@ -69,11 +66,10 @@ record LocalFailures(FlowCode code, List<SuspectCandidate> suspects) {
         && suspects.stream()
             .filter(candidate -> candidate.site().equals(handler))
             .flatMap(candidate -> candidate.work().stream())
-            .allMatch(
-                work ->
-                    code.has(event -> event.site().equals(work.site()) && isIn(attempt, event))
-                        && (LibraryName.REFLECTIVE_CALL.matches(work.meaning().name())
-                            || Guess.LOCAL_SETTER_CALL.matches(work.meaning().name())));
+            .allMatch(work ->
+                code.has(event -> event.site().equals(work.site()) && isIn(attempt, event))
+                    && (LibraryName.REFLECTIVE_CALL.matches(work.meaning().name())
+                        || Guess.LOCAL_SETTER_CALL.matches(work.meaning().name())));
   }
 
   private static boolean namesOutage(Statement.Try attempt) {

@@ -73,19 +73,15 @@ record LoopFaults(FlowCode code, PollLoop loop, Search search) {
   /** The loop over the records ends early, and the offsets of the whole poll are sent. */
   private Optional<Record> earlyExit(Violation violation) {
     Optional<Site> overRecords =
-        code.events(
-                event ->
-                    violation.cause() == Cause.UNPROCESSED && search.isAt(violation.step(), event))
+        code.events(event ->
+                violation.cause() == Cause.UNPROCESSED && search.isAt(violation.step(), event))
             .flatMap(event -> event.frame().loops().stream())
-            .filter(
-                each ->
-                    each.contains(violation.other()) && !loop.poll().frame().loops().contains(each))
+            .filter(each ->
+                each.contains(violation.other()) && !loop.poll().frame().loops().contains(each))
             .findFirst();
     Optional<Event> offsets =
-        code.events(
-                event ->
-                    event.calls("sendOffsetsToTransaction")
-                        && event.site().equals(violation.site()))
+        code.events(event ->
+                event.calls("sendOffsetsToTransaction") && event.site().equals(violation.site()))
             .findFirst();
     if (overRecords.isEmpty() || offsets.isEmpty()) {
       return Optional.empty();

@@ -35,10 +35,8 @@ record Loss(Violation violation, Programs.Role role, String assumption, boolean 
         violation
             .doubt()
             .or(() -> suspect.filter(Loss::isKeptLater).map(SuspectCandidate::site))
-            .map(
-                doubt ->
-                    "This assumes that the code at %s does not prevent it."
-                        .formatted(doubt.briefly()))
+            .map(doubt ->
+                "This assumes that the code at %s does not prevent it.".formatted(doubt.briefly()))
             .orElse(""),
         suspect
                 .filter(candidate -> candidate.exemption().isEmpty() && !candidate.isRemote())
@@ -72,18 +70,16 @@ record Loss(Violation violation, Programs.Role role, String assumption, boolean 
                 new Step(candidate.site(), candidate.path(), candidate.name(), false, unseenWork()))
             : candidate.work().stream().map(work -> stepOf(work, code)).toList();
     return steps.stream()
-        .map(
-            step ->
-                new Violation(
-                    causeOf(candidate, step, code),
-                    step,
-                    candidate.site(),
-                    candidate.kind() == Suspect.Kind.HANDLER
-                            || candidate.kind() == Suspect.Kind.COMMIT
-                        ? step.site()
-                        : commit,
-                    Optional.empty(),
-                    Counterexample.NONE))
+        .map(step ->
+            new Violation(
+                causeOf(candidate, step, code),
+                step,
+                candidate.site(),
+                candidate.kind() == Suspect.Kind.HANDLER || candidate.kind() == Suspect.Kind.COMMIT
+                    ? step.site()
+                    : commit,
+                Optional.empty(),
+                Counterexample.NONE))
         .map(violation -> new Loss(violation, role, assumption, !candidate.isRemote()))
         .toList();
   }

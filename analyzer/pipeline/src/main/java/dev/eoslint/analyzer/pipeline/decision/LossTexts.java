@@ -28,16 +28,14 @@ record LossTexts(FlowCode code) {
   /** Returns what a container does with a failed record, and what eoslint makes of that. */
   String ofErrorHandler(Site handler) {
     return failureAt(handler)
-        .filter(
-            claim ->
-                claim.fact() == Claim.Failure.SKIPPED
-                    || claim.fact() == Claim.Failure.RETRIED_THEN_SKIPPED)
-        .map(
-            claim ->
-                claim.text()
-                    + (claim.fact() == Claim.Failure.RETRIED_THEN_SKIPPED
-                        ? " eoslint assumes that one of the attempts succeeds."
-                        : ""))
+        .filter(claim ->
+            claim.fact() == Claim.Failure.SKIPPED
+                || claim.fact() == Claim.Failure.RETRIED_THEN_SKIPPED)
+        .map(claim ->
+            claim.text()
+                + (claim.fact() == Claim.Failure.RETRIED_THEN_SKIPPED
+                    ? " eoslint assumes that one of the attempts succeeds."
+                    : ""))
         .orElse(
             "eoslint cannot tell whether the error handler keeps every record that it gives up on.");
   }

@@ -46,17 +46,16 @@ record LostSends(FlowCode code, Search search, FactCollector facts) {
     return code.events(event -> event.isSend() && event.site().equals(site))
         .filter(send -> code.has(call -> call.calls("send") && call.site().equals(site)))
         .findFirst()
-        .map(
-            send ->
-                new UnobservedFact(
-                    site,
-                    send.step().orElseThrow().topic(),
-                    code.producersAt(site).findFirst().orElseGet(() -> passedIn(send)),
-                    code.trace().recording().visits(site, "send").stream()
-                        .flatMap(visit -> visit.ran().stream())
-                        .map(callback -> callback.code().site())
-                        .findFirst(),
-                    send.frame().path()));
+        .map(send ->
+            new UnobservedFact(
+                site,
+                send.step().orElseThrow().topic(),
+                code.producersAt(site).findFirst().orElseGet(() -> passedIn(send)),
+                code.trace().recording().visits(site, "send").stream()
+                    .flatMap(visit -> visit.ran().stream())
+                    .map(callback -> callback.code().site())
+                    .findFirst(),
+                send.frame().path()));
   }
 
   private static ClientFact passedIn(Event send) {
@@ -97,9 +96,8 @@ record LostSends(FlowCode code, Search search, FactCollector facts) {
 
   private GuardedSend.Order orderOf(Violation violation, Event send) {
     if (Transactions.around(send.frame()).database().isPresent()
-        && code.has(
-            mark ->
-                mark.site().equals(violation.other()) && mark.is(Operation.Basic.DATABASE_WRITE))) {
+        && code.has(mark ->
+            mark.site().equals(violation.other()) && mark.is(Operation.Basic.DATABASE_WRITE))) {
       return GuardedSend.Order.WITH_ENCLOSING_DATABASE_COMMIT;
     }
     return code.has(mark -> mark.site().equals(violation.other()) && mark.order() < send.order())

@@ -26,25 +26,21 @@ final class Punctuators {
     return code.trace()
         .calls()
         .at(loss.step().site())
-        .flatMap(
-            work ->
-                Stream.concat(
-                        work.frame().path().stream().map(CallStep::site),
-                        Stream.of(loss.step().site()))
-                    .flatMap(site -> Syntax.expressionsAround(site, work.frame()).stream())
-                    .filter(
-                        call ->
-                            isScheduledAt(call.site(), code) && holdsRecord(call, work.frame())))
+        .flatMap(work ->
+            Stream.concat(
+                    work.frame().path().stream().map(CallStep::site), Stream.of(loss.step().site()))
+                .flatMap(site -> Syntax.expressionsAround(site, work.frame()).stream())
+                .filter(
+                    call -> isScheduledAt(call.site(), code) && holdsRecord(call, work.frame())))
         .findFirst()
-        .map(
-            call ->
-                new Violation(
-                    Violation.Cause.BUFFERED,
-                    loss.step(),
-                    call.site(),
-                    loss.other(),
-                    loss.doubt(),
-                    loss.counterexample()))
+        .map(call ->
+            new Violation(
+                Violation.Cause.BUFFERED,
+                loss.step(),
+                call.site(),
+                loss.other(),
+                loss.doubt(),
+                loss.counterexample()))
         .orElse(loss);
   }
 
@@ -52,10 +48,8 @@ final class Punctuators {
     return code.trace()
         .calls()
         .at(site)
-        .anyMatch(
-            it ->
-                it.method().equals("schedule")
-                    && it.type().startsWith("org.apache.kafka.streams."));
+        .anyMatch(it ->
+            it.method().equals("schedule") && it.type().startsWith("org.apache.kafka.streams."));
   }
 
   /** One that serves all records takes them from a field, and uses no variable of its method. */

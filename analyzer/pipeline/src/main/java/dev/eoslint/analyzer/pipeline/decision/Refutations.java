@@ -34,19 +34,17 @@ record Refutations(FlowCode code, Search search) {
   Optional<Reason> bySearch(SuspectCandidate candidate) {
     return search.parts().stream()
         .filter(part -> notModeled(candidate).isEmpty())
-        .filter(
-            part ->
-                !isNeverConfirmed(candidate)
-                    && !failsUnnoticed(candidate)
-                    && !recoversStatedSend(candidate))
+        .filter(part ->
+            !isNeverConfirmed(candidate)
+                && !failsUnnoticed(candidate)
+                && !recoversStatedSend(candidate))
         .filter(part -> isFinished(part) && reaches(part, candidate) && examines(part, candidate))
         .filter(part -> earlierLosses(part, candidate).findAny().isEmpty())
         .findFirst()
-        .map(
-            part ->
-                new Reason(
-                    Outcome.REFUTED,
-                    "eoslint simulated failures and crashes here, and none of them lost data from a record."));
+        .map(part ->
+            new Reason(
+                Outcome.REFUTED,
+                "eoslint simulated failures and crashes here, and none of them lost data from a record."));
   }
 
   /** Returns a sentence on the failure of a suspect that the search never tries. */
@@ -72,10 +70,9 @@ record Refutations(FlowCode code, Search search) {
         && code.trace()
             .calls()
             .at(candidate.site())
-            .anyMatch(
-                send ->
-                    send.arguments() == 1
-                        && KafkaTypes.isProducer(Optional.of(JavaType.library(send.type()))));
+            .anyMatch(send ->
+                send.arguments() == 1
+                    && KafkaTypes.isProducer(Optional.of(JavaType.library(send.type()))));
   }
 
   /** The search does not let a framework's transaction fail, so the dialect's doubt stands. */
@@ -170,11 +167,10 @@ record Refutations(FlowCode code, Search search) {
   private static Stream<Violation> earlierLosses(Search.Part part, SuspectCandidate candidate) {
     return part.violations()
         .filter(each -> endangers(candidate, each.step()))
-        .filter(
-            each ->
-                EARLIER.contains(each.cause())
-                    || (candidate.kind() == Suspect.Kind.HAND_OFF
-                        && Decision.AT_COMMIT.contains(each.cause())));
+        .filter(each ->
+            EARLIER.contains(each.cause())
+                || (candidate.kind() == Suspect.Kind.HAND_OFF
+                    && Decision.AT_COMMIT.contains(each.cause())));
   }
 
   private static boolean endangers(SuspectCandidate candidate, Step step) {

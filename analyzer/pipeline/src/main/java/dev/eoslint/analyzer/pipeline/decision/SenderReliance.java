@@ -175,15 +175,13 @@ record SenderReliance(FlowCode code, FactCollector facts) {
     return port.arguments().stream()
         .flatMap(data -> data.symbol().stream())
         .flatMap(data -> data.possibleUsersOf(sender.declaration().name()))
-        .filter(
-            caller ->
-                caller
-                    .partsOf(Expression.Call.class)
-                    .anyMatch(
-                        call ->
-                            call.mayCall(sender)
-                                && call.receiver()
-                                    .flatMap(TypedExpression::likelyType)
-                                    .equals(Optional.of(port))));
+        .filter(caller ->
+            caller
+                .partsOf(Expression.Call.class)
+                .anyMatch(call ->
+                    call.mayCall(sender)
+                        && call.receiver()
+                            .flatMap(TypedExpression::likelyType)
+                            .equals(Optional.of(port))));
   }
 }

@@ -35,11 +35,10 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
         .filter(other -> other.evident() && precedes(other, loss))
         .findFirst()
         .map(SharedCauses::followsFrom)
-        .or(
-            () ->
-                isChainedSend(loss, all)
-                    ? Optional.of(unconfirmed(loss.step().site()))
-                    : byCause(loss));
+        .or(() ->
+            isChainedSend(loss, all)
+                ? Optional.of(unconfirmed(loss.step().site()))
+                : byCause(loss));
   }
 
   static Reason followsFrom(Loss cause) {
@@ -59,11 +58,10 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
     Site mark = loss.violation().other();
     var open =
         code.events(it -> it.isWork() && List.of(mark, loss.step().site()).contains(it.site()))
-            .map(
-                it ->
-                    Transactions.around(it.frame())
-                        .database()
-                        .filter(any -> it.is(Operation.Basic.DATABASE_WRITE)))
+            .map(it ->
+                Transactions.around(it.frame())
+                    .database()
+                    .filter(any -> it.is(Operation.Basic.DATABASE_WRITE)))
             .distinct()
             .toList();
     return code.trace().meanings().accesses().anyMatch(it -> it.site().equals(mark))
@@ -137,20 +135,18 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
                   code.loop().isEmpty()
                       && search
                           .violations()
-                          .anyMatch(
-                              other ->
-                                  other.step().equals(violation.step())
-                                      && other.cause() == Cause.UNCONFIRMED_SEND),
+                          .anyMatch(other ->
+                              other.step().equals(violation.step())
+                                  && other.cause() == Cause.UNCONFIRMED_SEND),
                   "The send at %s can fail unnoticed. When you fix that, also let its exception reach the caller."
                       .formatted(violation.step().site().briefly()))
               .or(() -> violation.isOfSend() ? besideTransaction(violation) : Optional.empty());
       case OFFSET_LEFT_OUT ->
           sameCause(
               facts.pollingFaults().stream()
-                  .anyMatch(
-                      fault ->
-                          fault.kind() == PollingFault.Kind.OFFSET_OF_LAST_RECORD
-                              && holds(fault.site(), fault.other())),
+                  .anyMatch(fault ->
+                      fault.kind() == PollingFault.Kind.OFFSET_OF_LAST_RECORD
+                          && holds(fault.site(), fault.other())),
               "The transaction commits the offset of the last record instead of the next one. See offset-not-incremented.");
       default -> Optional.empty();
     };
@@ -163,26 +159,23 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
                     .anyMatch(ahead -> holds(ahead.site(), ahead.other())),
             "The committed offsets include records that are not processed yet. See offsets-ahead-of-processing.")
         .or(() -> besideTransaction(violation))
-        .or(
-            () ->
-                sameCause(
-                    violation.cause() == Cause.EARLY_COMMIT
-                        && search
-                            .pipeline()
-                            .flatMap(Search.Part::container)
-                            .filter(it -> it.commitsAhead() && it.site().equals(violation.site()))
-                            .isPresent(),
-                    "With this configuration, the framework can commit the offset before the record is processed. See commit-before-processing or auto-commit-with-async-processing."))
-        .or(
-            () ->
-                sameCause(
-                    violation.cause() == Cause.COMMIT_AFTER_FAILURE
-                        && code.has(
-                            ack ->
-                                ack.is(Operation.Basic.ACKNOWLEDGE)
-                                    && ack.site().equals(violation.site())
-                                    && !Transactions.around(ack.frame()).kafka().isEmpty()),
-                    "This acknowledgment commits the offset outside the Kafka transaction. See offsets-not-in-transaction."));
+        .or(() ->
+            sameCause(
+                violation.cause() == Cause.EARLY_COMMIT
+                    && search
+                        .pipeline()
+                        .flatMap(Search.Part::container)
+                        .filter(it -> it.commitsAhead() && it.site().equals(violation.site()))
+                        .isPresent(),
+                "With this configuration, the framework can commit the offset before the record is processed. See commit-before-processing or auto-commit-with-async-processing."))
+        .or(() ->
+            sameCause(
+                violation.cause() == Cause.COMMIT_AFTER_FAILURE
+                    && code.has(ack ->
+                        ack.is(Operation.Basic.ACKNOWLEDGE)
+                            && ack.site().equals(violation.site())
+                            && !Transactions.around(ack.frame()).kafka().isEmpty()),
+                "This acknowledgment commits the offset outside the Kafka transaction. See offsets-not-in-transaction."));
   }
 
   /** The container's own commit is only early because nothing waits for a chain of sends. */
@@ -206,15 +199,13 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
             && !(code.isTransactional() && search.consumerCommitOutsideLoop(violation).isPresent())
             && search
                 .pipeline()
-                .filter(
-                    part ->
-                        (part.described().program().autoCommit()
-                                && !AutoCommit.of(code, code.loop().orElseThrow()).assumed())
-                            || part.result().reached().stream()
-                                .anyMatch(
-                                    step ->
-                                        step.action() == Step.Client.COMMIT
-                                            || step.action() == Step.Client.COMMIT_ASYNC))
+                .filter(part ->
+                    (part.described().program().autoCommit()
+                            && !AutoCommit.of(code, code.loop().orElseThrow()).assumed())
+                        || part.result().reached().stream()
+                            .anyMatch(step ->
+                                step.action() == Step.Client.COMMIT
+                                    || step.action() == Step.Client.COMMIT_ASYNC))
                 .isPresent(),
         "The offsets are committed outside the Kafka transaction. See auto-commit-in-transactional-loop or consumer-commit-in-transactional-loop.");
   }
@@ -225,11 +216,10 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
         code.trace()
             .delivery()
             .flatMap(Delivery::errorHandler)
-            .filter(
-                handler ->
-                    loss.cause() != Cause.DROPPED
-                        || (handler.means() != FailureHandler.RECOVERER
-                            && handler.means() != FailureHandler.RETRY_TOPIC))
+            .filter(handler ->
+                loss.cause() != Cause.DROPPED
+                    || (handler.means() != FailureHandler.RECOVERER
+                        && handler.means() != FailureHandler.RETRY_TOPIC))
             .isPresent();
     return chosen
             || code.trace().handling().dropAt(loss.site()).isPresent()
@@ -262,19 +252,16 @@ record SharedCauses(FlowCode code, Search search, FactCollector facts) {
             code.events(event -> event.isSend() && search.isAt(violation.step(), event))
                 .anyMatch(send -> !Transactions.around(send.frame()).kafka().isEmpty()),
             "The send is not part of the Kafka transaction around it. See foreign-producer-in-transaction or transactional-api-without-id.")
-        .or(
-            () ->
-                sameCause(
-                    code.onlyProduces()
-                        && facts.hazards().stream()
-                            .anyMatch(
-                                hazard ->
-                                    hazard instanceof DeliveryHazard.SplitWrite split
-                                        && split.order()
-                                            != DeliveryHazard.SplitWrite.Order.DATABASE_FIRST
-                                        && SideWork.of(split.topic()).isEmpty()
-                                        && split.site().equals(violation.site())),
-                    "The send and the database write do not commit together. See dual-write."));
+        .or(() ->
+            sameCause(
+                code.onlyProduces()
+                    && facts.hazards().stream()
+                        .anyMatch(hazard ->
+                            hazard instanceof DeliveryHazard.SplitWrite split
+                                && split.order() != DeliveryHazard.SplitWrite.Order.DATABASE_FIRST
+                                && SideWork.of(split.topic()).isEmpty()
+                                && split.site().equals(violation.site())),
+                "The send and the database write do not commit together. See dual-write."));
   }
 
   private boolean isSentInTopology(Site send) {

@@ -160,9 +160,8 @@ record SideLosses(
   private boolean hasOtherWork(Loss loss) {
     return !code.flow().outputs().isEmpty()
         || work.stream()
-            .anyMatch(
-                call ->
-                    !call.equals(loss.step().site())
-                        && code.effectAt(call).filter(Harms::isMinor).isEmpty());
+            .anyMatch(call ->
+                !call.equals(loss.step().site())
+                    && code.effectAt(call).filter(Harms::isMinor).isEmpty());
   }
 }

@@ -130,13 +130,12 @@ record Weights(
         && call.failures().stream().anyMatch(it -> Failures.isOutage(it) && !Failures.isAny(it))
         && code.events(event -> event.site().equals(loss.step().site()))
             .flatMap(event -> event.as(Event.Unseen.class).stream())
-            .anyMatch(
-                unseen ->
-                    unseen.risk() == Event.Risk.EFFECT_IF_DROPPED
-                        && unseen
-                            .type()
-                            .filter(type -> !Guess.COMPUTING_TYPE.matches(type))
-                            .isPresent())
+            .anyMatch(unseen ->
+                unseen.risk() == Event.Risk.EFFECT_IF_DROPPED
+                    && unseen
+                        .type()
+                        .filter(type -> !Guess.COMPUTING_TYPE.matches(type))
+                        .isPresent())
         && code.trace().meanings().isDropped(loss.step().site());
   }
 

@@ -65,14 +65,13 @@ public record AttachedWork(FlowCode code, FactCollector facts) {
    */
   private boolean isArgumentOfEffect(Event.Attached attached, Event event) {
     return event.site().contains(attached.place())
-        && code.has(
-            other ->
-                other.site().equals(event.site())
-                    && (other.what() instanceof Event.Judged
-                        || other
-                            .as(Event.Unseen.class)
-                            .filter(call -> call.risk().isWork(true))
-                            .isPresent()));
+        && code.has(other ->
+            other.site().equals(event.site())
+                && (other.what() instanceof Event.Judged
+                    || other
+                        .as(Event.Unseen.class)
+                        .filter(call -> call.risk().isWork(true))
+                        .isPresent()));
   }
 
   private List<Site> beginsAround(Event event) {

@@ -30,11 +30,10 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
 
   public void addTo(FlowFact flow) {
     Set<Site> understood =
-        code.events(
-                event ->
-                    event.what() instanceof Event.Judged
-                        || event.isSend()
-                        || event.is(Operation.Basic.ACKNOWLEDGE))
+        code.events(event ->
+                event.what() instanceof Event.Judged
+                    || event.isSend()
+                    || event.is(Operation.Basic.ACKNOWLEDGE))
             .map(Event::site)
             .collect(Collectors.toCollection(HashSet::new));
     flow.outputs().forEach(output -> understood.add(output.site()));
@@ -47,16 +46,13 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
     // Each answer scans all events, and a call has one for each way that leads to it.
     Map<Map.Entry<Event.Attached, Site>, Boolean> mattering = new HashMap<>();
     code.events(event -> true)
-        .forEach(
-            event ->
-                event
-                    .as(Event.Attached.class)
-                    .filter(
-                        attached ->
-                            mattering.computeIfAbsent(
-                                Map.entry(attached, event.site()),
-                                first -> matters(attached, event, code)))
-                    .ifPresent(attached -> addAttached(attached, event, code)));
+        .forEach(event ->
+            event
+                .as(Event.Attached.class)
+                .filter(attached ->
+                    mattering.computeIfAbsent(
+                        Map.entry(attached, event.site()), first -> matters(attached, event, code)))
+                .ifPresent(attached -> addAttached(attached, event, code)));
     code.events(event -> true)
         .flatMap(event -> event.as(Event.Attached.class).stream())
         .filter(attached -> attached.matters() == Event.Matters.NEVER)
@@ -80,10 +76,9 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
       case UNLESS_RUN ->
           !code.trace().recording().hasRun(attached.place())
               && code.trace().events().stream()
-                  .noneMatch(
-                      other ->
-                          !(other.what() instanceof Event.Attached)
-                              && other.isWithin(attached.place()));
+                  .noneMatch(other ->
+                      !(other.what() instanceof Event.Attached)
+                          && other.isWithin(attached.place()));
     };
   }
 
@@ -92,10 +87,9 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
     return code.has(event -> event.isWork() && event.isWithin(cached))
         || meanings
             .accesses()
-            .filter(
-                place ->
-                    cached.contains(place.site())
-                        || place.path().stream().anyMatch(call -> cached.contains(call.site())))
+            .filter(place ->
+                cached.contains(place.site())
+                    || place.path().stream().anyMatch(call -> cached.contains(call.site())))
             .flatMap(place -> meanings.checkAt(place).stream())
             .anyMatch(Step.Check::guards);
   }
@@ -180,11 +174,10 @@ public record BlindSpots(FlowCode code, Search search, FlowFacts flows, ClassPat
   private void noteLack(Event.Unseen call, Site site) {
     call.type()
         .map(Stream::of)
-        .orElseGet(
-            () ->
-                code.events(event -> event.site().file().equals(site.file()))
-                    .flatMap(
-                        event -> event.as(Event.Unseen.class).flatMap(Event.Unseen::type).stream()))
+        .orElseGet(() ->
+            code.events(event -> event.site().file().equals(site.file()))
+                .flatMap(
+                    event -> event.as(Event.Unseen.class).flatMap(Event.Unseen::type).stream()))
         .forEach(flows::lacks);
   }
 }

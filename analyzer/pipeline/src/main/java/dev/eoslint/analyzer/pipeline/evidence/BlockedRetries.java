@@ -32,13 +32,8 @@ record BlockedRetries(FlowCode code, Search search) {
         Stream.concat(
                 Stream.of(event.site()), effect.evidence().stream().map(IdempotencyEvidence::site))
             .filter(event.site()::contains)
-            .flatMap(
-                site ->
-                    code
-                        .trace()
-                        .meanings()
-                        .uncheckedInsertAt(Place.of(site, event.frame()))
-                        .stream())
+            .flatMap(site ->
+                code.trace().meanings().uncheckedInsertAt(Place.of(site, event.frame())).stream())
             .findFirst()
             .orElse(null);
     if (insert == null
@@ -52,11 +47,10 @@ record BlockedRetries(FlowCode code, Search search) {
       // An abort discards the sends before the insert too.
       Optional<IdempotencyEvidence> lost =
           first(Event::isSend, "the Kafka send is never committed")
-              .or(
-                  () ->
-                      insert.marksEvent() || insert.afterLookup()
-                          ? Optional.empty()
-                          : otherWork(event));
+              .or(() ->
+                  insert.marksEvent() || insert.afterLookup()
+                      ? Optional.empty()
+                      : otherWork(event));
       Stream.concat(path.futileHandler().stream(), lost.stream())
           .forEach(found -> flows.guards(event.site(), event.frame().path(), found));
     }
@@ -83,15 +77,13 @@ record BlockedRetries(FlowCode code, Search search) {
   private Optional<IdempotencyEvidence> otherWork(Event insert) {
     return first(
             write -> commitsLater(write, insert), "a later write that had failed is never made")
-        .or(
-            () ->
-                search
-                    .pipeline()
-                    .flatMap(Search.Part::container)
-                    .filter(Container::batch)
-                    .map(
-                        batch ->
-                            blocked(batch.site(), "the other records of the batch fail with it")));
+        .or(() ->
+            search
+                .pipeline()
+                .flatMap(Search.Part::container)
+                .filter(Container::batch)
+                .map(
+                    batch -> blocked(batch.site(), "the other records of the batch fail with it")));
   }
 
   private static boolean commitsLater(Event write, Event insert) {

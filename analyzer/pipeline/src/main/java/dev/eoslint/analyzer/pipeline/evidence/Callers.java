@@ -67,23 +67,21 @@ final class Callers {
     List<JavaType> parents = method.owner().allSuperTypes().toList();
     return method.declaration().hasAnnotation("Override")
         && parents.stream()
-            .allMatch(
-                parent ->
-                    parent.symbol().isEmpty()
-                        && !parent.name().startsWith("java.")
-                        && !Guess.KAFKA_NAME.matches(parent.name()));
+            .allMatch(parent ->
+                parent.symbol().isEmpty()
+                    && !parent.name().startsWith("java.")
+                    && !Guess.KAFKA_NAME.matches(parent.name()));
   }
 
   private static boolean mayBegin(MethodSymbol method) {
     return Stream.concat(
                 method.annotationsWithOwner().map(Annotation::simpleName),
                 CalledNames.in(method.declaration()).stream())
-            .anyMatch(
-                name ->
-                    name.contains("Transaction")
-                        || name.endsWith("Listener")
-                        || name.endsWith("Handler")
-                        || name.equals("Incoming"))
+            .anyMatch(name ->
+                name.contains("Transaction")
+                    || name.endsWith("Listener")
+                    || name.endsWith("Handler")
+                    || name.equals("Incoming"))
         || method.owner().declaration().fields().stream()
             .anyMatch(field -> field.type().simpleName().startsWith("Transaction"));
   }

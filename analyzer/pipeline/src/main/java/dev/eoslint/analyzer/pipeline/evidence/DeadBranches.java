@@ -43,15 +43,14 @@ public final class DeadBranches {
         new SkippedCalls(code, defaults, regions.stream().map(SkippedCode.Region::site).toList());
     calls.walk(prepared.plans());
     return regions.stream()
-        .map(
-            region ->
-                new DeadBranch(
-                    region.site(),
-                    nameOf(region.owner(), region.site()),
-                    region.reason().site(),
-                    region.reason().text(),
-                    region.reason().values(),
-                    calls.workFrom(region.site())))
+        .map(region ->
+            new DeadBranch(
+                region.site(),
+                nameOf(region.owner(), region.site()),
+                region.reason().site(),
+                region.reason().text(),
+                region.reason().values(),
+                calls.workFrom(region.site())))
         .filter(branch -> !branch.work().isEmpty())
         .toList();
   }

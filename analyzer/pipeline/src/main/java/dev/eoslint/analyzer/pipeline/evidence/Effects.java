@@ -47,11 +47,10 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
       effectOf(event).ifPresent(effect -> add(effect, firstVisitOf(event), flow));
       Accesses.effectOf(event)
           .filter(Accesses::seemsToRead)
-          .ifPresent(
-              query ->
-                  flow.assumes(
-                      query.site(),
-                      "'%s' only reads, as its name or URL suggests.".formatted(query.call())));
+          .ifPresent(query ->
+              flow.assumes(
+                  query.site(),
+                  "'%s' only reads, as its name or URL suggests.".formatted(query.call())));
     }
     if (code.isTransactional() && !code.onlyProduces() && search.pipeline().isPresent()) {
       new UnconfirmedChecks(code, search).addTo(flows);
@@ -66,11 +65,10 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
     return code.isTransactional()
         && search
             .violationsOf(effect)
-            .anyMatch(
-                each ->
-                    each.cause() == Violation.Cause.REDELIVERED
-                        && each.doubt().isEmpty()
-                        && !search.defeatsGuard(each));
+            .anyMatch(each ->
+                each.cause() == Violation.Cause.REDELIVERED
+                    && each.doubt().isEmpty()
+                    && !search.defeatsGuard(each));
   }
 
   /**
@@ -99,26 +97,22 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
         && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted)) {
       search
           .guardOf(event)
-          .filter(
-              check ->
-                  effect.evidence().stream()
-                      .noneMatch(
-                          rejected -> rejected.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK))
+          .filter(check ->
+              effect.evidence().stream()
+                  .noneMatch(
+                      rejected -> rejected.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK))
           .filter(check -> !isRepeatedOnAnotherBranch(event))
           .ifPresent(check -> flows.guards(effect.site(), effect.path(), stopsAt(check, effect)));
     }
 
     afterOffsets(event)
-        .ifPresent(
-            callback ->
-                flows.guards(
-                    effect.site(),
-                    effect.path(),
-                    new IdempotencyEvidence(
-                            callback,
-                            "it runs only after the Kafka transaction has committed",
-                            true)
-                        .giving(PassGrounds.OfCall.AFTER_COMMIT)));
+        .ifPresent(callback ->
+            flows.guards(
+                effect.site(),
+                effect.path(),
+                new IdempotencyEvidence(
+                        callback, "it runs only after the Kafka transaction has committed", true)
+                    .giving(PassGrounds.OfCall.AFTER_COMMIT)));
 
     if (code.isTransactional() && !code.onlyProduces()) {
       new BlockedRetries(code, search).addTo(flows.withGuard(effect), event, flows);
@@ -141,13 +135,12 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
   private Optional<Site> afterOffsets(Event event) {
     return code.trace()
         .afterCommit(event.frame())
-        .filter(
-            callback ->
-                Transactions.around(event.frame()).isNone()
-                    && !event.starters().isEmpty()
-                    && event.starters().stream()
-                        .map(Transactions::around)
-                        .allMatch(Transactions::isKafkaAlone));
+        .filter(callback ->
+            Transactions.around(event.frame()).isNone()
+                && !event.starters().isEmpty()
+                && event.starters().stream()
+                    .map(Transactions::around)
+                    .allMatch(Transactions::isKafkaAlone));
   }
 
   /**
@@ -194,22 +187,19 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
     return Grounds.all(
         event.frame().entered().stream()
             .flatMap(method -> method.annotationsWithOwner())
-            .filter(
-                annotation ->
-                    effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE
-                        && opened.equals(Optional.of(annotation.site())))
-            .filter(
-                annotation ->
-                    annotation.member("readOnly").orElse(null) instanceof Expression.Literal flag
-                        && flag.text().equals("true"))
-            .map(
-                annotation ->
-                    Grounds.open(
-                        Doubt.LOSS,
-                        effect.site(),
-                        "'%s' writes in a read-only transaction, which may discard the change."
-                            .formatted(effect.call()),
-                        "Give this method a @Transactional of its own, without readOnly.")));
+            .filter(annotation ->
+                effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE
+                    && opened.equals(Optional.of(annotation.site())))
+            .filter(annotation ->
+                annotation.member("readOnly").orElse(null) instanceof Expression.Literal flag
+                    && flag.text().equals("true"))
+            .map(annotation ->
+                Grounds.open(
+                    Doubt.LOSS,
+                    effect.site(),
+                    "'%s' writes in a read-only transaction, which may discard the change."
+                        .formatted(effect.call()),
+                    "Give this method a @Transactional of its own, without readOnly.")));
   }
 
   /** Without a unique key, a lookup before the insert only stops a copy that comes later. */
@@ -257,10 +247,8 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
 
   /** In a later round of a loop, an effect would seem to follow all others. */
   private Event firstVisitOf(Event event) {
-    return code.events(
-            other ->
-                other.what() instanceof Event.Judged
-                    && other.isAt(event.site(), event.frame().path()))
+    return code.events(other ->
+            other.what() instanceof Event.Judged && other.isAt(event.site(), event.frame().path()))
         .findFirst()
         .orElse(event);
   }

@@ -43,13 +43,12 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         .findFirst()
         .flatMap(first -> Syntax.methodAround(placeInEntry(first), first.frame()))
         .map(entry -> of(entry, work))
-        .orElseGet(
-            () ->
-                new FixContext(
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    InboxSurvey.missingClass(code, stores)));
+        .orElseGet(() ->
+            new FixContext(
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                InboxSurvey.missingClass(code, stores)));
   }
 
   private FixContext of(MethodSymbol entry, List<Event> work) {
@@ -74,15 +73,13 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         records.inEntry(placeInEntry(first)),
         relational.stream()
             .findFirst()
-            .or(
-                () ->
-                    work.stream()
-                        .findFirst()
-                        .filter(
-                            any ->
-                                changesEntity()
-                                    || (!calls.isEmpty()
-                                        && stores.dialect() != FixContext.SqlDialect.OTHER)))
+            .or(() ->
+                work.stream()
+                    .findFirst()
+                    .filter(any ->
+                        changesEntity()
+                            || (!calls.isEmpty()
+                                && stores.dialect() != FixContext.SqlDialect.OTHER)))
             .map(access -> database(records, access)),
         List.copyOf(calls.values()),
         InboxSurvey.missingClass(code, stores));
@@ -122,11 +119,10 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         effect.kind() == EffectKind.DOCUMENT && client.filter(FixSurvey::expires).isPresent(),
         effect.kind() == EffectKind.HTTP
             && client.stream()
-                .flatMap(
-                    type ->
-                        type.declaredMethods()
-                            .flatMap(
-                                method -> type.annotationTypes(method.declaration().annotations())))
+                .flatMap(type ->
+                    type.declaredMethods()
+                        .flatMap(
+                            method -> type.annotationTypes(method.declaration().annotations())))
                 .anyMatch(name -> name.startsWith("org.springframework.web.")),
         client.map(FixSurvey::findsByString).orElse(Answer.UNKNOWN));
   }
@@ -154,19 +150,14 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
 
   private static boolean isInLoop(Event event, Records records) {
     return event.frame().iterations().stream()
-        .filter(
-            round ->
-                round
-                    .element()
-                    .filter(type -> type.simpleName().equals("ConsumerRecord"))
-                    .isEmpty())
-        .anyMatch(
-            round ->
-                records
-                    .entry()
-                    .find(Statement.Loop.class)
-                    .noneMatch(
-                        loop -> loop.site().equals(round.loop()) && records.isOverRecords(loop)));
+        .filter(round ->
+            round.element().filter(type -> type.simpleName().equals("ConsumerRecord")).isEmpty())
+        .anyMatch(round ->
+            records
+                .entry()
+                .find(Statement.Loop.class)
+                .noneMatch(
+                    loop -> loop.site().equals(round.loop()) && records.isOverRecords(loop)));
   }
 
   /** Returns whether the objects of a repository are Redis hashes with a time to live. */
@@ -175,14 +166,9 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         .flatMap(base -> base.arguments().stream())
         .flatMap(entity -> entity.symbol().stream())
         .map(TypeSymbol::declaration)
-        .anyMatch(
-            entity ->
-                entity
-                        .annotation("RedisHash")
-                        .flatMap(hash -> hash.member("timeToLive"))
-                        .isPresent()
-                    || entity.fields().stream()
-                        .anyMatch(field -> field.hasAnnotation("TimeToLive")));
+        .anyMatch(entity ->
+            entity.annotation("RedisHash").flatMap(hash -> hash.member("timeToLive")).isPresent()
+                || entity.fields().stream().anyMatch(field -> field.hasAnnotation("TimeToLive")));
   }
 
   private FixContext.Database database(Records records, Event access) {

@@ -91,21 +91,19 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
     }
     return meanings()
         .insertsWithUntracedKey()
-        .filter(
-            insert ->
-                restsOn(insert, List.of())
-                    || (insert.site().equals(effect.site())
-                        && guards().stream()
-                            .allMatch(guard -> guard.kind() == IdempotencyEvidence.Kind.KEY)))
-        .map(
-            insert ->
-                Grounds.open(
-                    Grounds.Doubt.DUPLICATE,
-                    insert.site(),
-                    "The key of this write is not seen to come from the record, so a retry may use another.",
-                    code.trace().handling().retriesCopies()
-                        ? "Fill the key with an id from the event."
-                        : "Fill the key from the record: an event id, or topic-partition-offset."));
+        .filter(insert ->
+            restsOn(insert, List.of())
+                || (insert.site().equals(effect.site())
+                    && guards().stream()
+                        .allMatch(guard -> guard.kind() == IdempotencyEvidence.Kind.KEY)))
+        .map(insert ->
+            Grounds.open(
+                Grounds.Doubt.DUPLICATE,
+                insert.site(),
+                "The key of this write is not seen to come from the record, so a retry may use another.",
+                code.trace().handling().retriesCopies()
+                    ? "Fill the key with an id from the event."
+                    : "Fill the key from the record: an event id, or topic-partition-offset."));
   }
 
   /**
@@ -119,11 +117,10 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
 
   private Stream<Site> provenChecks() {
     return effect.evidence().stream()
-        .filter(
-            guard ->
-                guard.accepted()
-                    && guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
-                    && guard.grounds().isPresent())
+        .filter(guard ->
+            guard.accepted()
+                && guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+                && guard.grounds().isPresent())
         .map(IdempotencyEvidence::site)
         .filter(check -> !check.equals(effect.site()));
   }
@@ -168,18 +165,16 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
         && unit.isPresent()
         && meanings()
             .accesses()
-            .filter(
-                place ->
-                    meanings()
-                        .writeAt(place)
-                        .filter(it -> isChecked(it, checks) || place.site().equals(check))
-                        .isPresent())
+            .filter(place ->
+                meanings()
+                    .writeAt(place)
+                    .filter(it -> isChecked(it, checks) || place.site().equals(check))
+                    .isPresent())
             .filter(mark -> mayBeSame(meanings().databaseAt(mark), database))
-            .anyMatch(
-                mark ->
-                    code.trace().calls().at(mark).stream()
-                        .map(call -> UnitOfWork.around(call.frame()))
-                        .allMatch(unit::equals));
+            .anyMatch(mark ->
+                code.trace().calls().at(mark).stream()
+                    .map(call -> UnitOfWork.around(call.frame()))
+                    .allMatch(unit::equals));
   }
 
   /** A database that is not known has an empty name. */
@@ -191,11 +186,10 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
     return meanings()
         .insertsWithAssumedKey()
         .filter(insert -> restsOn(insert, checks))
-        .map(
-            insert ->
-                Grounds.assumed(
-                    insert.site(),
-                    "A unique key stops a second copy of this row. The table's schema is not in the sources."));
+        .map(insert ->
+            Grounds.assumed(
+                insert.site(),
+                "A unique key stops a second copy of this row. The table's schema is not in the sources."));
   }
 
   /** A lookup does not stop a second consumer, unless a unique insert then rolls its work back. */
@@ -215,11 +209,9 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
     return guards().stream()
         .filter(guard -> onlyLookups && !rolledBack)
         .limit(1)
-        .map(
-            guard ->
-                Grounds.assumed(
-                    guard.site(),
-                    "Two consumers never pass this check for the same event at once."));
+        .map(guard ->
+            Grounds.assumed(
+                guard.site(), "Two consumers never pass this check for the same event at once."));
   }
 
   /**
@@ -230,24 +222,20 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
     return guards().stream()
         .filter(guard -> testsColumn || guard.kind() == IdempotencyEvidence.Kind.COLUMN_CONDITION)
         .limit(1)
-        .map(
-            guard ->
-                Grounds.assumed(
-                    guard.site(),
-                    "No later record lets an earlier one pass this condition again, as it would if the field held only the last id."));
+        .map(guard ->
+            Grounds.assumed(
+                guard.site(),
+                "No later record lets an earlier one pass this condition again, as it would if the field held only the last id."));
   }
 
   private Stream<Grounds> unseenChecks() {
     return guards().stream()
-        .filter(
-            guard ->
-                guard.domain().isEmpty()
-                    && guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK)
-        .map(
-            guard ->
-                Grounds.assumed(
-                    guard.site(),
-                    "This check, whose store is not seen, remembers a record if and only if its work is done."));
+        .filter(guard ->
+            guard.domain().isEmpty() && guard.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK)
+        .map(guard ->
+            Grounds.assumed(
+                guard.site(),
+                "This check, whose store is not seen, remembers a record if and only if its work is done."));
   }
 
   /** A mark and the work that it guards only commit together in one transaction of one database. */
@@ -257,11 +245,10 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
       return Stream.empty();
     } else if (Transactions.around(event.frame()).database().isEmpty()) {
       return sessionUnderSpring().stream()
-          .map(
-              opened ->
-                  Grounds.assumed(
-                      opened,
-                      "This session is one transaction. It is not if Spring manages its connection and the pool has auto-commit on."));
+          .map(opened ->
+              Grounds.assumed(
+                  opened,
+                  "This session is one transaction. It is not if Spring manages its connection and the pool has auto-commit on."));
     }
     return meanings()
         .accesses()
@@ -269,28 +256,23 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
         .filter(meanings()::hasUnknownDatabase)
         .map(Place::site)
         .sorted()
-        .map(
-            call ->
-                Grounds.assumed(
-                    call,
-                    "Of the application's databases, this call goes to that of the transaction."));
+        .map(call ->
+            Grounds.assumed(
+                call,
+                "Of the application's databases, this call goes to that of the transaction."));
   }
 
   private Optional<Site> sessionUnderSpring() {
     return code.trace()
         .calls()
         .sitesOf("SqlSessionFactory.openSession")
-        .filter(
-            any ->
-                event
-                    .frame()
-                    .method()
-                    .filter(
-                        it ->
-                            it.owner()
-                                .project()
-                                .mentions("org.springframework", "org.mybatis.spring"))
-                    .isPresent())
+        .filter(any ->
+            event
+                .frame()
+                .method()
+                .filter(it ->
+                    it.owner().project().mentions("org.springframework", "org.mybatis.spring"))
+                .isPresent())
         .min(Site::compareTo);
   }
 

@@ -17,18 +17,14 @@ record LateMarks(FlowCode code, Search search) {
   void addTo(FlowFacts flows) {
     search
         .violations()
-        .filter(
-            repetition ->
-                repetition.cause() == Violation.Cause.MARKED_LATE
-                    && !repetition.isOfSend()
-                    && !search.defeatsGuard(repetition))
-        .forEach(
-            repetition ->
-                code.events(event -> search.isAt(repetition.step(), event))
-                    .forEach(
-                        event ->
-                            flows.guards(
-                                event.site(), event.frame().path(), flawOf(repetition, event))));
+        .filter(repetition ->
+            repetition.cause() == Violation.Cause.MARKED_LATE
+                && !repetition.isOfSend()
+                && !search.defeatsGuard(repetition))
+        .forEach(repetition ->
+            code.events(event -> search.isAt(repetition.step(), event))
+                .forEach(event ->
+                    flows.guards(event.site(), event.frame().path(), flawOf(repetition, event))));
   }
 
   private IdempotencyEvidence flawOf(Violation repetition, Event call) {
@@ -38,20 +34,18 @@ record LateMarks(FlowCode code, Search search) {
             : Optional.of("the call for a later element").filter(any -> runsForEachElement(call));
     return failing
         .filter(any -> repetition.doubt().isEmpty())
-        .map(
-            later ->
-                new IdempotencyEvidence(
-                    repetition.other(),
-                    "the duplicate check lets the retry pass if %s fails".formatted(later),
-                    false,
-                    IdempotencyEvidence.Kind.LATER_FAILURE))
-        .orElseGet(
-            () ->
-                new IdempotencyEvidence(
-                    repetition.site(),
-                    "the duplicate check lets a retry pass until the record is stored as processed",
-                    false,
-                    IdempotencyEvidence.Kind.LATE_MARK));
+        .map(later ->
+            new IdempotencyEvidence(
+                repetition.other(),
+                "the duplicate check lets the retry pass if %s fails".formatted(later),
+                false,
+                IdempotencyEvidence.Kind.LATER_FAILURE))
+        .orElseGet(() ->
+            new IdempotencyEvidence(
+                repetition.site(),
+                "the duplicate check lets a retry pass until the record is stored as processed",
+                false,
+                IdempotencyEvidence.Kind.LATE_MARK));
   }
 
   /**
@@ -63,16 +57,13 @@ record LateMarks(FlowCode code, Search search) {
         && call.frame()
             .innermost(Frame.Iteration.class)
             .map(Frame.Iteration::loop)
-            .filter(
-                loop ->
-                    code.trace()
-                        .meanings()
-                        .accesses()
-                        .noneMatch(
-                            access ->
-                                loop.contains(access.site())
-                                    || access.path().stream()
-                                        .anyMatch(step -> loop.contains(step.site()))))
+            .filter(loop ->
+                code.trace()
+                    .meanings()
+                    .accesses()
+                    .noneMatch(access ->
+                        loop.contains(access.site())
+                            || access.path().stream().anyMatch(step -> loop.contains(step.site()))))
             .isPresent();
   }
 }

@@ -125,11 +125,10 @@ public record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactColl
     boolean early =
         search
             .violations()
-            .anyMatch(
-                each ->
-                    each.cause() == Violation.Cause.EARLY_COMMIT
-                        && each.site().equals(commit.site())
-                        && each.doubt().isEmpty());
+            .anyMatch(each ->
+                each.cause() == Violation.Cause.EARLY_COMMIT
+                    && each.site().equals(commit.site())
+                    && each.doubt().isEmpty());
     if (!early) {
       flow.state(
           Claim.Commit.AFTER_PROCESSING,
@@ -161,39 +160,35 @@ public record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactColl
           .forEach(flow::note);
     }
     code.events(event -> event.calls("beginTransaction"))
-        .filter(
-            begin ->
-                begin.frame().iterations().stream()
-                    .flatMap(each -> each.element().stream())
-                    .anyMatch(type -> type.is(KafkaTypes.CONSUMER_RECORD)))
+        .filter(begin ->
+            begin.frame().iterations().stream()
+                .flatMap(each -> each.element().stream())
+                .anyMatch(type -> type.is(KafkaTypes.CONSUMER_RECORD)))
         .findFirst()
         .ifPresent(begin -> flow.transactsPerRecord(begin.site()));
     // The search has one consumer, and so no zombie whose commit only the transaction would fence.
     code.events(loop::isCommit)
-        .forEach(
-            commit ->
-                flow.leavesLossOpen(
-                    commit.site(),
-                    "The consumer also commits offsets outside the transaction.",
-                    "Remove this commit.",
-                    "consumer-commit-in-transactional-loop"));
+        .forEach(commit ->
+            flow.leavesLossOpen(
+                commit.site(),
+                "The consumer also commits offsets outside the transaction.",
+                "Remove this commit.",
+                "consumer-commit-in-transactional-loop"));
     facts.seen(SpanningTransaction.class).stream()
         .filter(open -> code.has(event -> event.site().equals(open.poll())))
-        .forEach(
-            open ->
-                flow.leavesOpen(
-                    open.poll(),
-                    "A transaction is open at this poll, where the group can rebalance.",
-                    "Commit before each poll.",
-                    "transaction-across-rebalance"));
+        .forEach(open ->
+            flow.leavesOpen(
+                open.poll(),
+                "A transaction is open at this poll, where the group can rebalance.",
+                "Commit before each poll.",
+                "transaction-across-rebalance"));
     facts.seen(ConcurrentTransaction.class).stream()
         .filter(shared -> code.has(event -> event.site().equals(shared.begin())))
-        .forEach(
-            shared ->
-                flow.leavesOpen(
-                    shared.begin(),
-                    "Several threads run transactions on one producer.",
-                    "Give each thread its own producer."));
+        .forEach(shared ->
+            flow.leavesOpen(
+                shared.begin(),
+                "Several threads run transactions on one producer.",
+                "Give each thread its own producer."));
   }
 
   private static Grounds group(OffsetsFact offsets) {

@@ -89,12 +89,11 @@ final class LoopModes {
     boolean committedElsewhere =
         commits.stream()
             .filter(commit -> committing.stream().noneMatch(branch -> holds(branch, commit)))
-            .anyMatch(
-                commit ->
-                    !commit.calls("sendOffsetsToTransaction")
-                        || modes.stream()
-                            .flatMap(other -> other.branches().stream())
-                            .noneMatch(branch -> holds(branch, commit)));
+            .anyMatch(commit ->
+                !commit.calls("sendOffsetsToTransaction")
+                    || modes.stream()
+                        .flatMap(other -> other.branches().stream())
+                        .noneMatch(branch -> holds(branch, commit)));
     return !committing.isEmpty()
         && someDoesNot
         && !committedElsewhere
@@ -170,22 +169,19 @@ final class LoopModes {
 
   private Optional<VariableSymbol> variableOf(Expression code) {
     return methods.stream()
-        .filter(
-            method ->
-                code.variableName().isPresent()
-                    && method.declaration().site().contains(code.site()))
+        .filter(method ->
+            code.variableName().isPresent() && method.declaration().site().contains(code.site()))
         .findFirst()
         .flatMap(method -> method.part(code).variable());
   }
 
   private boolean isSteady(Expression condition) {
     return Syntax.partsOf(condition).stream()
-        .noneMatch(
-            part ->
-                variableOf(part).filter(variable -> changes(variable, part.site())).isPresent()
-                    || (part instanceof Expression.Unary step && step.assigns())
-                    || (part instanceof Expression.Call call
-                        && call.arguments().isEmpty()
-                        && Guess.CHANGING_GETTER.matches(call.name())));
+        .noneMatch(part ->
+            variableOf(part).filter(variable -> changes(variable, part.site())).isPresent()
+                || (part instanceof Expression.Unary step && step.assigns())
+                || (part instanceof Expression.Call call
+                    && call.arguments().isEmpty()
+                    && Guess.CHANGING_GETTER.matches(call.name())));
   }
 }

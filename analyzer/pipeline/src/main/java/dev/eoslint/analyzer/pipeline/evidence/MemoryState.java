@@ -29,22 +29,20 @@ public record MemoryState(FlowCode code) {
   public Grounds find() {
     Stream<Grounds> queues =
         code.events(event -> event.what() == Event.Plain.ENQUEUES)
-            .map(
-                event ->
-                    Grounds.open(
-                        Doubt.LOSS_AND_DUPLICATE,
-                        event.site(),
-                        "Record data goes into a queue in memory, and what takes it from there is not followed.",
-                        "Process the record on the thread that gets it."));
+            .map(event ->
+                Grounds.open(
+                    Doubt.LOSS_AND_DUPLICATE,
+                    event.site(),
+                    "Record data goes into a queue in memory, and what takes it from there is not followed.",
+                    "Process the record on the thread that gets it."));
     Stream<Grounds> collections =
         code.events(event -> true)
-            .flatMap(
-                event ->
-                    event
-                        .as(Event.Remembers.class)
-                        .filter(store -> lasts(store.variable(), event))
-                        .map(store -> collection(store, event))
-                        .stream());
+            .flatMap(event ->
+                event
+                    .as(Event.Remembers.class)
+                    .filter(store -> lasts(store.variable(), event))
+                    .map(store -> collection(store, event))
+                    .stream());
     Stream<Grounds> totals =
         code.isTransactional()
             ? code.events(Event::isSend).flatMap(this::totalsIn).map(MemoryState::notRolledBack)
@@ -101,10 +99,8 @@ public record MemoryState(FlowCode code) {
             && (code.loop().isPresent()
                     ? code.loop().get().site()
                     : functionAround(use).filter(any -> use.frame().isIn(FlowFact.class)))
-                .filter(
-                    repeated ->
-                        repeated.contains(use.site())
-                            && !repeated.contains(local.declaration().site()))
+                .filter(repeated ->
+                    repeated.contains(use.site()) && !repeated.contains(local.declaration().site()))
                 .isPresent());
   }
 
@@ -113,14 +109,12 @@ public record MemoryState(FlowCode code) {
     List<Expression> around = Syntax.expressionsAround(use.site(), use.frame());
     return around.stream()
         .filter(Expression.Lambda.class::isInstance)
-        .filter(
-            function ->
-                around.stream()
-                    .noneMatch(
-                        it ->
-                            it instanceof Expression.Call call
-                                && Set.of("forEach", "ifPresent").contains(call.name())
-                                && call.arguments().contains(function)))
+        .filter(function ->
+            around.stream()
+                .noneMatch(it ->
+                    it instanceof Expression.Call call
+                        && Set.of("forEach", "ifPresent").contains(call.name())
+                        && call.arguments().contains(function)))
         .map(Expression::site)
         .reduce((outer, inner) -> inner);
   }
@@ -129,22 +123,19 @@ public record MemoryState(FlowCode code) {
     Optional<Site> loop = code.loop().flatMap(PollLoop::site);
     return code.methods().stream()
         .filter(method -> method.declaration().site().file().equals(site.file()))
-        .flatMap(
-            method ->
-                method
-                    .partsOf(Expression.class)
-                    .filter(
-                        each ->
-                            loop.filter(method.declaration().site()::contains).stream()
-                                .allMatch(range -> range.contains(each.expression().site()))));
+        .flatMap(method ->
+            method
+                .partsOf(Expression.class)
+                .filter(each ->
+                    loop.filter(method.declaration().site()::contains).stream()
+                        .allMatch(range -> range.contains(each.expression().site()))));
   }
 
   private boolean isReadBack(VariableSymbol variable, Site store) {
     return expressionsInFile(store)
-        .anyMatch(
-            use ->
-                use.names(variable.declaration())
-                    && !Syntax.startTogether(use.expression().site(), store));
+        .anyMatch(use ->
+            use.names(variable.declaration())
+                && !Syntax.startTogether(use.expression().site(), store));
   }
 
   /** Returns each counter or running total that a call reads, itself or through a local. */
@@ -153,15 +144,11 @@ public record MemoryState(FlowCode code) {
         Syntax.expressionsAround(send.site(), send.frame()).stream()
             .filter(each -> each.site().equals(send.site()))
             .flatMap(call -> variablesIn(Syntax.typed(call, send.frame())))
-            .flatMap(
-                variable ->
-                    Stream.concat(
-                        Stream.of(variable),
-                        variable
-                            .initializer()
-                            .filter(any -> variable instanceof LocalSymbol)
-                            .stream()
-                            .flatMap(MemoryState::variablesIn)))
+            .flatMap(variable ->
+                Stream.concat(
+                    Stream.of(variable),
+                    variable.initializer().filter(any -> variable instanceof LocalSymbol).stream()
+                        .flatMap(MemoryState::variablesIn)))
             .filter(variable -> lasts(variable, send))
             .toList();
     return expressionsInFile(send.site())
@@ -180,10 +167,8 @@ public record MemoryState(FlowCode code) {
     return (change instanceof Expression.Call call && LibraryMethod.COUNTS.has(call.name())
                 ? code.receiver()
                 : code.assigned())
-            .filter(
-                target ->
-                    target.expression().variableName().isPresent()
-                        && target.names(total.declaration()))
+            .filter(target ->
+                target.expression().variableName().isPresent() && target.names(total.declaration()))
             .isPresent()
         && (!(change instanceof Expression.Assignment plain && plain.operator().equals("="))
             || variablesIn(code.part(plain.value())).anyMatch(total::equals));

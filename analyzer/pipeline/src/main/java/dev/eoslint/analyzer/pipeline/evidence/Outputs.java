@@ -44,13 +44,12 @@ public record Outputs(FlowCode code, Search search) {
           output(send, operation(send).topic(), operation(send).producer(), confirmation(send)));
     }
     return same.stream()
-        .map(
-            known ->
-                output(
-                    send,
-                    known.topic(),
-                    known.producer(),
-                    new SendOutcome(known.confirmation(), known.grounds())));
+        .map(known ->
+            output(
+                send,
+                known.topic(),
+                known.producer(),
+                new SendOutcome(known.confirmation(), known.grounds())));
   }
 
   private FlowFact.Output output(
@@ -79,10 +78,9 @@ public record Outputs(FlowCode code, Search search) {
     }
     boolean transactional =
         calls.stream()
-                .anyMatch(
-                    call ->
-                        call.traits().contains(Trait.PERHAPS_IN_TRANSACTION)
-                            || !call.transactions().isEmpty())
+                .anyMatch(call ->
+                    call.traits().contains(Trait.PERHAPS_IN_TRANSACTION)
+                        || !call.transactions().isEmpty())
             || operation(send)
                 .producer()
                 .filter(producer -> !producer.identities().isEmpty())
@@ -152,9 +150,8 @@ public record Outputs(FlowCode code, Search search) {
     return code.events(event -> event.calls(method))
         .flatMap(event -> event.as(Event.ClientCall.class).stream())
         .flatMap(call -> call.transactions().stream())
-        .anyMatch(
-            open ->
-                open.begin().equals(transaction.begin()) && open.path().equals(transaction.path()));
+        .anyMatch(open ->
+            open.begin().equals(transaction.begin()) && open.path().equals(transaction.path()));
   }
 
   private SendOutcome ownTransaction(Site begin) {
@@ -167,11 +164,10 @@ public record Outputs(FlowCode code, Search search) {
     Optional<ClientFact> producer = operation(send).producer();
     producer
         .filter(ClientFact::isIdentityAssumed)
-        .map(
-            it ->
-                Grounds.assumed(
-                    it.creation(),
-                    "The producer that is made from this transactional id is transactional."))
+        .map(it ->
+            Grounds.assumed(
+                it.creation(),
+                "The producer that is made from this transactional id is transactional."))
         .ifPresent(code.flow()::note);
     boolean transactional = producer.filter(known -> !known.identities().isEmpty()).isPresent();
     boolean plain =

@@ -32,15 +32,11 @@ record RetrySurvey(FlowCode code, Search search) {
   RetryContext find() {
     List<Call> adding =
         code.events(event -> event.what() instanceof Event.Judged)
-            .flatMap(
-                event ->
-                    Accesses.effectOf(event)
-                        .map(effect -> new Call(effect, event.frame()))
-                        .stream())
-            .filter(
-                call ->
-                    call.effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
-                        && !call.effect.kind().domain().remembers())
+            .flatMap(event ->
+                Accesses.effectOf(event).map(effect -> new Call(effect, event.frame())).stream())
+            .filter(call ->
+                call.effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT
+                    && !call.effect.kind().domain().remembers())
             .toList();
     return new RetryContext(
         adding.stream().flatMap(request -> compensationsOf(request, adding)).distinct().toList(),
@@ -54,18 +50,15 @@ record RetrySurvey(FlowCode code, Search search) {
 
   private static Stream<RetryContext.Compensation> compensationsOf(Call request, List<Call> all) {
     return all.stream()
-        .filter(
-            undo ->
-                undo.frame.handlesException()
-                    && undo.client().equals(request.client())
-                    && !undo.effect.site().equals(request.effect.site()))
-        .filter(
-            undo ->
-                handlersOf(request)
-                    .anyMatch(
-                        handler ->
-                            Syntax.alwaysThrows(handler.body())
-                                && undo.way().anyMatch(handler.body().site()::contains)))
+        .filter(undo ->
+            undo.frame.handlesException()
+                && undo.client().equals(request.client())
+                && !undo.effect.site().equals(request.effect.site()))
+        .filter(undo ->
+            handlersOf(request)
+                .anyMatch(handler ->
+                    Syntax.alwaysThrows(handler.body())
+                        && undo.way().anyMatch(handler.body().site()::contains)))
         .map(undo -> new RetryContext.Compensation(request.effect, undo.effect.site()));
   }
 
@@ -85,23 +78,16 @@ record RetrySurvey(FlowCode code, Search search) {
    */
   private static Stream<Site> handlersInLoop(Call call) {
     return call.frame.innermost(Frame.Iteration.class).stream()
-        .filter(
-            round ->
-                round
-                    .element()
-                    .filter(type -> type.simpleName().equals("ConsumerRecord"))
-                    .isEmpty())
+        .filter(round ->
+            round.element().filter(type -> type.simpleName().equals("ConsumerRecord")).isEmpty())
         .map(Frame.Iteration::loop)
-        .flatMap(
-            loop ->
-                call.way()
-                    .dropWhile(site -> !loop.contains(site))
-                    .flatMap(
-                        site ->
-                            handlersAt(site, call.frame)
-                                .map(Statement.Catch::site)
-                                .filter(
-                                    handler -> loop.contains(handler) || !loop.contains(site))));
+        .flatMap(loop ->
+            call.way()
+                .dropWhile(site -> !loop.contains(site))
+                .flatMap(site ->
+                    handlersAt(site, call.frame)
+                        .map(Statement.Catch::site)
+                        .filter(handler -> loop.contains(handler) || !loop.contains(site))));
   }
 
   private Map<Site, Site> removals() {

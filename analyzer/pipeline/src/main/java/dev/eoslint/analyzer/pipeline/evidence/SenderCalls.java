@@ -25,11 +25,10 @@ public record SenderCalls(FlowCode code, FactCollector facts) {
       code.events(event -> event.what() instanceof Event.Judged).forEach(this::recordIfDetached);
       Map<MethodSymbol, Boolean> open = new HashMap<>();
       code.events(this::mayChangeAnotherSystem)
-          .filter(
-              event ->
-                  event.frame().entered().stream()
-                      .limit(1)
-                      .allMatch(root -> open.computeIfAbsent(root, Callers::mayBeInTransaction)))
+          .filter(event ->
+              event.frame().entered().stream()
+                  .limit(1)
+                  .allMatch(root -> open.computeIfAbsent(root, Callers::mayBeInTransaction)))
           .forEach(event -> facts.see(new SenderCall(code.flow().entry(), event.site())));
     }
   }
@@ -45,16 +44,13 @@ public record SenderCalls(FlowCode code, FactCollector facts) {
             .toList();
     Accesses.effectOf(event)
         .filter(effect -> code.trace().afterCommit(event.frame()).isEmpty())
-        .ifPresent(
-            effect ->
-                facts
-                    .synchronizedTransactions()
-                    .beginsAmong(around)
-                    .forEach(
-                        begin ->
-                            facts.see(
-                                new SenderEffect(
-                                    effect, begin, /* inDatabaseTransaction= */ false))));
+        .ifPresent(effect ->
+            facts
+                .synchronizedTransactions()
+                .beginsAmong(around)
+                .forEach(begin ->
+                    facts.see(
+                        new SenderEffect(effect, begin, /* inDatabaseTransaction= */ false))));
   }
 
   private boolean hasTransactionalProducer() {

@@ -21,20 +21,16 @@ import java.util.Optional;
 record UnconfirmedChecks(FlowCode code, Search search) {
   void addTo(FlowFacts flows) {
     code.events(event -> event.what() instanceof Event.Judged)
-        .forEach(
-            event ->
-                Accesses.effectOf(event)
-                    .map(flows::withGuard)
-                    .flatMap(UnconfirmedChecks::checkOf)
-                    .filter(
-                        check ->
-                            !search.skipsRedelivery(event)
-                                && !(isClaim(check) && search.reaches(event))
-                                && !isCoveredUnreached(event, check))
-                    .ifPresent(
-                        check ->
-                            flows.guards(
-                                event.site(), event.frame().path(), doubtOf(check, event))));
+        .forEach(event ->
+            Accesses.effectOf(event)
+                .map(flows::withGuard)
+                .flatMap(UnconfirmedChecks::checkOf)
+                .filter(check ->
+                    !search.skipsRedelivery(event)
+                        && !(isClaim(check) && search.reaches(event))
+                        && !isCoveredUnreached(event, check))
+                .ifPresent(check ->
+                    flows.guards(event.site(), event.frame().path(), doubtOf(check, event))));
   }
 
   /** A check whose store is not seen cannot be simulated, and is an assumption of the verdict. */
@@ -42,10 +38,9 @@ record UnconfirmedChecks(FlowCode code, Search search) {
     List<IdempotencyEvidence> guards =
         effect.evidence().stream().filter(IdempotencyEvidence::accepted).toList();
     return guards.stream()
-            .allMatch(
-                each ->
-                    each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
-                        && each.domain().isPresent())
+            .allMatch(each ->
+                each.kind() == IdempotencyEvidence.Kind.DUPLICATE_CHECK
+                    && each.domain().isPresent())
         ? guards.stream().findFirst()
         : Optional.empty();
   }
@@ -59,16 +54,13 @@ record UnconfirmedChecks(FlowCode code, Search search) {
     return !search.reaches(write)
         && transaction.isPresent()
         && isRelational(write)
-        && code.has(
-            mark ->
-                mark.what() instanceof Event.Judged
-                    && isRelational(mark)
-                    && UnitOfWork.around(mark.frame()).equals(transaction)
-                    && (search.guardOf(mark).equals(Optional.of(check.site()))
-                        || (mark.site().equals(check.site())
-                            && isClaim(check)
-                            && search.reaches(mark)))
-                    && search.violationsOf(mark).allMatch(each -> each.cause().loses()));
+        && code.has(mark ->
+            mark.what() instanceof Event.Judged
+                && isRelational(mark)
+                && UnitOfWork.around(mark.frame()).equals(transaction)
+                && (search.guardOf(mark).equals(Optional.of(check.site()))
+                    || (mark.site().equals(check.site()) && isClaim(check) && search.reaches(mark)))
+                && search.violationsOf(mark).allMatch(each -> each.cause().loses()));
   }
 
   private static boolean isRelational(Event write) {

@@ -79,11 +79,10 @@ final class ViolationPath {
 
   private static boolean holdTransaction(List<Layer> outer) {
     return outer.stream()
-        .flatMap(
-            layer ->
-                layer instanceof Surroundings.Transaction open
-                    ? Stream.of(open.advice().propagation())
-                    : Stream.empty())
+        .flatMap(layer ->
+            layer instanceof Surroundings.Transaction open
+                ? Stream.of(open.advice().propagation())
+                : Stream.empty())
         .filter(propagation -> propagation != Propagation.JOIN_IF_OPEN)
         .limit(1)
         .anyMatch(propagation -> propagation != Propagation.SUSPEND);
@@ -136,12 +135,11 @@ final class ViolationPath {
   private static Predicate<String> thrownBy(
       Statement.Catch handler, MethodSymbol in, Predicate<String> caught) {
     return TreeWalk.find(Statement.Throw.class, handler.body())
-            .allMatch(
-                each ->
-                    in.part(each.exception())
-                        .local()
-                        .filter(local -> local.declaration().site().equals(handler.site()))
-                        .isPresent())
+            .allMatch(each ->
+                in.part(each.exception())
+                    .local()
+                    .filter(local -> local.declaration().site().equals(handler.site()))
+                    .isPresent())
         ? caught
         : any -> true;
   }
@@ -167,12 +165,11 @@ final class ViolationPath {
     }
     boolean commits = propagation != Propagation.SUSPEND && propagation != Propagation.JOIN_IF_OPEN;
     if (commits && aftermath == Aftermath.ROLLBACK_ONLY) {
-      endedBy.ifPresent(
-          handler ->
-              failAfter(
-                  handler,
-                  "UnexpectedRollbackException",
-                  "the handler is inside the database transaction, which can no longer commit"));
+      endedBy.ifPresent(handler ->
+          failAfter(
+              handler,
+              "UnexpectedRollbackException",
+              "the handler is inside the database transaction, which can no longer commit"));
     }
     aftermath = Aftermath.NONE;
   }

@@ -87,10 +87,9 @@ record IdPart(AbstractValue value) {
   boolean isFixed(MethodSymbol listener) {
     return value
         .term()
-        .map(
-            term ->
-                !LibraryName.ADVANCING_METHOD.matches(term.name())
-                    && operands().allMatch(operand -> operand.isFixed(listener)))
+        .map(term ->
+            !LibraryName.ADVANCING_METHOD.matches(term.name())
+                && operands().allMatch(operand -> operand.isFixed(listener)))
         .orElseGet(() -> isConstant() || isPayloadOf(listener));
   }
 

@@ -31,14 +31,13 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
     List<DatabaseAccess> accesses = DatabaseAccess.allOf(code);
     for (InboxUse use : uses) {
       obstacleTo(use, accesses)
-          .map(
-              obstacle ->
-                  Grounds.open(
-                      Grounds.GapKind.UNPROVEN_INBOX,
-                      Grounds.Doubt.LOSS_AND_DUPLICATE,
-                      use.call().site(),
-                      obstacle.reason(),
-                      obstacle.step()))
+          .map(obstacle ->
+              Grounds.open(
+                  Grounds.GapKind.UNPROVEN_INBOX,
+                  Grounds.Doubt.LOSS_AND_DUPLICATE,
+                  use.call().site(),
+                  obstacle.reason(),
+                  obstacle.step()))
           .ifPresent(flow::note);
     }
   }
@@ -87,21 +86,18 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
     }
     return work.accesses().stream()
         .filter(query -> !query.writes() && !locksRows(query))
-        .filter(
-            query ->
-                work.accesses().stream()
-                    .anyMatch(
-                        lock ->
-                            lock.at().precedes(query.at())
-                                && !lock.store().equals(query.store())
-                                && locksRows(lock)))
+        .filter(query ->
+            work.accesses().stream()
+                .anyMatch(lock ->
+                    lock.at().precedes(query.at())
+                        && !lock.store().equals(query.store())
+                        && locksRows(lock)))
         .findFirst()
-        .map(
-            query ->
-                new InboxObstacle(
-                    "The inbox reads before the work takes its row lock, so on MySQL the query at %s sees older data."
-                        .formatted(query.at().site().briefly()),
-                    "Make that query a locking one, or take the current class as the changelog describes."));
+        .map(query ->
+            new InboxObstacle(
+                "The inbox reads before the work takes its row lock, so on MySQL the query at %s sees older data."
+                    .formatted(query.at().site().briefly()),
+                "Make that query a locking one, or take the current class as the changelog describes."));
   }
 
   /** Returns whether an access updates rows by a statement, or is a query that locks them. */
@@ -109,9 +105,8 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
     Occurrence at = access.at();
     if (access.writes()) {
       return code.trace().meanings().writeAt(at.place()).stream()
-          .anyMatch(
-              it ->
-                  !it.bySetter() && (it.change() == Change.UPDATE || it.change() == Change.AMOUNT));
+          .anyMatch(it ->
+              !it.bySetter() && (it.change() == Change.UPDATE || it.change() == Change.AMOUNT));
     }
     return Syntax.expressionsAround(at.site(), at.frame()).stream()
         .filter(call -> call.site().equals(at.site()))
@@ -119,11 +114,10 @@ public record InboxDoubts(FlowCode code, StoreSetup stores) {
         .map(part -> Syntax.typed(part, at.frame()))
         .flatMap(InboxDoubts::withDeclaration)
         .flatMap(part -> Syntax.partsOf(part).stream())
-        .flatMap(
-            part ->
-                part instanceof Expression.Literal text
-                    ? Stream.of(text.text())
-                    : part.methodName().or(part::lastName).stream())
+        .flatMap(part ->
+            part instanceof Expression.Literal text
+                ? Stream.of(text.text())
+                : part.methodName().or(part::lastName).stream())
         .anyMatch(LibraryName.ROW_LOCK::matches);
   }
 

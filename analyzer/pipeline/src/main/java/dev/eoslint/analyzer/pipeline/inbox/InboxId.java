@@ -39,24 +39,20 @@ record InboxId(InboxUse use, List<DatabaseAccess> own, String table, List<IdPart
     List<DatabaseAccess> own =
         use.own(accesses)
             .filter(access -> access.at().frame().entered().contains(use.method()))
-            .filter(
-                access ->
-                    access.at().way().stream()
-                        .skip(use.call().way().size())
-                        .allMatch(type::contains))
+            .filter(access ->
+                access.at().way().stream().skip(use.call().way().size()).allMatch(type::contains))
             .toList();
     return own.stream()
         .filter(access -> !access.writes())
         .findFirst()
-        .map(
-            lookup ->
-                new InboxId(
-                    use,
-                    own,
-                    code.trace().meanings().databaseAt(lookup.at().place()) + lookup.store(),
-                    RowKeys.of(lookup, code).stream()
-                        .map(part -> constantIfShared(part, use, code))
-                        .toList()));
+        .map(lookup ->
+            new InboxId(
+                use,
+                own,
+                code.trace().meanings().databaseAt(lookup.at().place()) + lookup.store(),
+                RowKeys.of(lookup, code).stream()
+                    .map(part -> constantIfShared(part, use, code))
+                    .toList()));
   }
 
   private static IdPart constantIfShared(IdPart part, InboxUse use, FlowCode code) {

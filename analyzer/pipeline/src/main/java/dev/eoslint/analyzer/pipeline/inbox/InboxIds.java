@@ -39,14 +39,13 @@ public record InboxIds(FlowCode code, Search search, List<FlowCode> flows) {
             "Call the inbox once for each record.");
       }
       rivalOf(id)
-          .ifPresent(
-              rival ->
-                  doubt(
-                      code,
-                      id.call().site(),
-                      "%s reads the same topic and makes the same inbox id, so only one of the two may do its work."
-                          .formatted(rival.flow().origin().name()),
-                      "Give each call its own step, such as the name of its listener."));
+          .ifPresent(rival ->
+              doubt(
+                  code,
+                  id.call().site(),
+                  "%s reads the same topic and makes the same inbox id, so only one of the two may do its work."
+                      .formatted(rival.flow().origin().name()),
+                  "Give each call its own step, such as the name of its listener."));
     }
   }
 

@@ -61,17 +61,15 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
     return code.methods().stream()
         .map(MethodSymbol::owner)
         .distinct()
-        .flatMap(
-            owner ->
-                owner.declaration().fields().stream()
-                    .map(field -> owner.resolve(field.type()).name())
-                    .filter(name -> name.endsWith("Inbox"))
-                    .flatMap(
-                        name ->
-                            stores
-                                .inboxFor(owner, Optional.empty())
-                                .filter(type -> !type.exists() && type.name().equals(name))
-                                .stream()))
+        .flatMap(owner ->
+            owner.declaration().fields().stream()
+                .map(field -> owner.resolve(field.type()).name())
+                .filter(name -> name.endsWith("Inbox"))
+                .flatMap(name ->
+                    stores
+                        .inboxFor(owner, Optional.empty())
+                        .filter(type -> !type.exists() && type.name().equals(name))
+                        .stream()))
         .findFirst();
   }
 
@@ -142,11 +140,10 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
     return Optional.of(
         new InboxCall.Id(
             own.apply(host)
-                .or(
-                    () ->
-                        Optional.of(
-                            Records.freeName(
-                                "record", receivers.isEmpty() ? List.of(host) : receivers))),
+                .or(() ->
+                    Optional.of(
+                        Records.freeName(
+                            "record", receivers.isEmpty() ? List.of(host) : receivers))),
             freeStep(host),
             receivers.stream().map(MethodSymbol::displayName).toList(),
             !receivers.isEmpty() && !host.equals(entry) && host.calls().limit(2).count() > 1,
@@ -158,9 +155,8 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
   private boolean isInOneRound(Placement placement) {
     return records
         .roundsOverBatch()
-        .anyMatch(
-            round ->
-                placement.covered().stream().allMatch(each -> each.at().isWithin(round.site())));
+        .anyMatch(round ->
+            placement.covered().stream().allMatch(each -> each.at().isWithin(round.site())));
   }
 
   private String asRecords(Variable payloads) {
@@ -199,9 +195,8 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
         .filter(field -> field.type().simpleName().equals(type.name()))
         .findFirst()
         .map(field -> new InboxCall.Field(field.name(), /* exists= */ true))
-        .orElseGet(
-            () ->
-                new InboxCall.Field(Records.freeName("inbox", List.of(host)), /* exists= */ false));
+        .orElseGet(() ->
+            new InboxCall.Field(Records.freeName("inbox", List.of(host)), /* exists= */ false));
   }
 
   private Stream<Occurrence> sends() {
@@ -231,11 +226,10 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
   private boolean sendsMayDependOn(List<DatabaseAccess> accesses) {
     return sends()
         .map(Occurrence::frame)
-        .anyMatch(
-            frame ->
-                frame.handlesException()
-                    || !frame.conditions().isEmpty()
-                    || accesses.stream().anyMatch(InboxSurvey::tellsSomething));
+        .anyMatch(frame ->
+            frame.handlesException()
+                || !frame.conditions().isEmpty()
+                || accesses.stream().anyMatch(InboxSurvey::tellsSomething));
   }
 
   private static boolean tellsSomething(DatabaseAccess access) {
@@ -253,11 +247,10 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
     return sends()
         .flatMap(send -> send.frame().path().stream())
         .filter(step -> host.declaration().site().contains(step.site()))
-        .filter(
-            step ->
-                calls.stream().anyMatch(call -> Occurrence.BY_END.compare(call, step.site()) <= 0)
-                    && calls.stream()
-                        .anyMatch(call -> Occurrence.BY_END.compare(step.site(), call) <= 0))
+        .filter(step ->
+            calls.stream().anyMatch(call -> Occurrence.BY_END.compare(call, step.site()) <= 0)
+                && calls.stream()
+                    .anyMatch(call -> Occurrence.BY_END.compare(step.site(), call) <= 0))
         .map(CallStep::description)
         .distinct()
         .toList();

@@ -64,11 +64,10 @@ record InboxUse(Occurrence call, MethodSymbol method) {
   private static boolean isFunction(JavaType type) {
     return type.symbol()
         .map(declared -> declared.isInterface() && declared.declaredMethods().count() == 1)
-        .orElseGet(
-            () ->
-                type.name().startsWith("java.util.function.")
-                    || type.is("java.lang.Runnable")
-                    || type.is("java.util.concurrent.Callable"));
+        .orElseGet(() ->
+            type.name().startsWith("java.util.function.")
+                || type.is("java.lang.Runnable")
+                || type.is("java.util.concurrent.Callable"));
   }
 
   TypeSymbol type() {

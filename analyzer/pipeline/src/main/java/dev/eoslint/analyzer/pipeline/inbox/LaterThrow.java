@@ -30,12 +30,11 @@ record LaterThrow(Site site, Site statement, Optional<Checked> checked) {
   /** Returns those in the statements that follow a write, as far as {@code within} accepts them. */
   static Stream<LaterThrow> after(Occurrence write, Predicate<Site> within) {
     return CallStack.around(write.site(), write.frame()).stream()
-        .flatMap(
-            level ->
-                level
-                    .laterStatements()
-                    .filter(later -> within.test(later.site()) && !testsResult(later, level))
-                    .flatMap(later -> in(later, later.site(), level.method(), DEPTH)));
+        .flatMap(level ->
+            level
+                .laterStatements()
+                .filter(later -> within.test(later.site()) && !testsResult(later, level))
+                .flatMap(later -> in(later, later.site(), level.method(), DEPTH)));
   }
 
   /**
@@ -61,18 +60,15 @@ record LaterThrow(Site site, Site statement, Optional<Checked> checked) {
     return Stream.concat(
         TreeWalk.find(Statement.Throw.class, code)
             .filter(each -> runs.test(each.site()))
-            .map(
-                each ->
-                    new LaterThrow(
-                        each.site(), outer, CheckedExceptions.of(each.exception(), method))),
+            .map(each ->
+                new LaterThrow(each.site(), outer, CheckedExceptions.of(each.exception(), method))),
         TreeWalk.find(Expression.Call.class, code)
             .filter(call -> depth > 0 && runs.test(call.site()))
             .flatMap(call -> method.part(call).callees().stream())
             .distinct()
-            .flatMap(
-                callee ->
-                    callee.declaration().body().stream()
-                        .flatMap(body -> in(body, outer, callee, depth - 1))));
+            .flatMap(callee ->
+                callee.declaration().body().stream()
+                    .flatMap(body -> in(body, outer, callee, depth - 1))));
   }
 
   boolean isIn(Transaction transaction) {

@@ -41,12 +41,11 @@ record ManagedEntities(Work work) {
     return meanings().entityEdits().stream()
         .filter(edit -> work.runs().test(edit.at()) && wasDetached(edit))
         .filter(edit -> !isAlwaysSaved(edit) && !isMeantToBeWritten(edit))
-        .map(
-            edit ->
-                new InboxObstacle(
-                    "The transaction of the inbox writes the change at %s even where the code does not save it."
-                        .formatted(edit.at().site().briefly()),
-                    "Change the entity only where it is saved, since a transaction writes every change."));
+        .map(edit ->
+            new InboxObstacle(
+                "The transaction of the inbox writes the change at %s even where the code does not save it."
+                    .formatted(edit.at().site().briefly()),
+                "Change the entity only where it is saved, since a transaction writes every change."));
   }
 
   /** Returns whether the work loads an entity, and has no transaction that spans the change too. */
@@ -139,21 +138,19 @@ record ManagedEntities(Work work) {
             .filter(each -> each.site().equals(at.site()))
             .flatMap(each -> Syntax.partsOf(each).stream())
             .filter(part -> Syntax.startTogether(part.site(), at.site()))
-            .flatMap(
-                part ->
-                    part instanceof Expression.Name name
-                        ? Stream.of(name.identifier())
-                        : Stream.empty())
+            .flatMap(part ->
+                part instanceof Expression.Name name
+                    ? Stream.of(name.identifier())
+                    : Stream.empty())
             .findFirst();
     return entity.isEmpty()
         || CallStack.around(at.site(), at.frame()).stream()
             .filter(level -> level.call().equals(at.site()))
             .flatMap(CallStack.Enclosing::laterStatements)
             .filter(later -> work.mayHold().test(later.site()))
-            .filter(
-                later ->
-                    meanings().entityEdits().stream()
-                        .noneMatch(other -> Syntax.startTogether(other.at().site(), later.site())))
+            .filter(later ->
+                meanings().entityEdits().stream()
+                    .noneMatch(other -> Syntax.startTogether(other.at().site(), later.site())))
             .flatMap(later -> TreeWalk.find(Expression.Name.class, later))
             .anyMatch(name -> name.identifier().equals(entity.get()));
   }
@@ -166,12 +163,11 @@ record ManagedEntities(Work work) {
         .filter(this::bypassesJpa)
         .map(DatabaseAccess::at)
         .filter(sql -> saves.stream().anyMatch(save -> isPendingAt(save, sql)))
-        .map(
-            sql ->
-                new InboxObstacle(
-                    "In the transaction of the inbox, the statement at %s does not see the entity that was saved before it."
-                        .formatted(sql.site().briefly()),
-                    "Flush the entity before that statement."));
+        .map(sql ->
+            new InboxObstacle(
+                "In the transaction of the inbox, the statement at %s does not see the entity that was saved before it."
+                    .formatted(sql.site().briefly()),
+                "Flush the entity before that statement."));
   }
 
   private boolean isPendingAt(Occurrence save, Occurrence sql) {
@@ -191,24 +187,20 @@ record ManagedEntities(Work work) {
     return work.writes()
         .filter(write -> write.effect().filter(it -> it.kind() == EffectKind.SQL).isPresent())
         .filter(write -> !write.client().isEmpty())
-        .flatMap(
-            write ->
-                lookups.stream()
-                    .filter(second -> write.at().precedes(second.at()))
-                    .filter(
-                        second ->
-                            lookups.stream()
-                                .anyMatch(
-                                    first ->
-                                        first.store().equals(second.store())
-                                            && first.at().precedes(write.at())
-                                            && !sharesTransaction(first.at(), second.at()))))
-        .map(
-            lookup ->
-                new InboxObstacle(
-                    "In the transaction of the inbox, the lookup at %s may return an entity from before the update."
-                        .formatted(lookup.at().site().briefly()),
-                    "Refresh the entity after the update."));
+        .flatMap(write ->
+            lookups.stream()
+                .filter(second -> write.at().precedes(second.at()))
+                .filter(second ->
+                    lookups.stream()
+                        .anyMatch(first ->
+                            first.store().equals(second.store())
+                                && first.at().precedes(write.at())
+                                && !sharesTransaction(first.at(), second.at()))))
+        .map(lookup ->
+            new InboxObstacle(
+                "In the transaction of the inbox, the lookup at %s may return an entity from before the update."
+                    .formatted(lookup.at().site().briefly()),
+                "Refresh the entity after the update."));
   }
 
   private boolean sharesTransaction(Occurrence one, Occurrence other) {

@@ -24,17 +24,12 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
 
   Optional<InboxObstacle> first() {
     return otherManager()
-        .or(
-            () ->
-                joined.isEmpty()
-                    ? new OwnTransaction(work).obstacle(manager)
-                    : keptWrite(joined.get())
-                        .or(
-                            () ->
-                                new WorkCalls(work)
-                                    .threadContext()
-                                    .filter(any -> routes())
-                                    .findFirst()));
+        .or(() ->
+            joined.isEmpty()
+                ? new OwnTransaction(work).obstacle(manager)
+                : keptWrite(joined.get())
+                    .or(() ->
+                        new WorkCalls(work).threadContext().filter(any -> routes()).findFirst()));
   }
 
   /** Returns whether the application chooses its database or schema at run time. */
@@ -53,18 +48,16 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
   private Optional<InboxObstacle> otherManager() {
     return work.accesses().stream()
         .map(DatabaseAccess::at)
-        .flatMap(
-            access ->
-                Stream.concat(joined.stream(), work.transactionsAt(access).stream())
-                    .filter(layer -> hasOtherManager(layer, access)))
+        .flatMap(access ->
+            Stream.concat(joined.stream(), work.transactionsAt(access).stream())
+                .filter(layer -> hasOtherManager(layer, access)))
         .map(layer -> layer.advice().site())
         .findFirst()
-        .map(
-            site ->
-                new InboxObstacle(
-                    "The transaction at %s may have a manager that cannot share it with the inbox: one of them is JPA's, and one JDBC's."
-                        .formatted(site.briefly()),
-                    "Use the same transaction manager for the id and the writes."));
+        .map(site ->
+            new InboxObstacle(
+                "The transaction at %s may have a manager that cannot share it with the inbox: one of them is JPA's, and one JDBC's."
+                    .formatted(site.briefly()),
+                "Use the same transaction manager for the id and the writes."));
   }
 
   private boolean hasOtherManager(Transaction layer, Occurrence access) {
@@ -82,11 +75,9 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
   private Optional<InboxObstacle> keptWrite(Transaction transaction) {
     return work.writes()
         .map(DatabaseAccess::at)
-        .flatMap(
-            write ->
-                LaterThrow.after(write, work.mayHold())
-                    .filter(
-                        later -> !later.rollsBack(transaction) || isCaughtIn(transaction, write)))
+        .flatMap(write ->
+            LaterThrow.after(write, work.mayHold())
+                .filter(later -> !later.rollsBack(transaction) || isCaughtIn(transaction, write)))
         .findFirst()
         .map(later -> keptWriteAt(later.site()));
   }
@@ -106,11 +97,10 @@ record Obstacles(Work work, Store manager, Optional<Transaction> joined) {
         && new Surroundings(work.code(), write)
             .outward().stream()
                 .takeWhile(layer -> !layer.span().equals(transaction.span()))
-                .flatMap(
-                    layer ->
-                        layer instanceof Attempt attempt && work.isAround().test(attempt.span())
-                            ? attempt.statement().handlers().stream()
-                            : Stream.empty())
+                .flatMap(layer ->
+                    layer instanceof Attempt attempt && work.isAround().test(attempt.span())
+                        ? attempt.statement().handlers().stream()
+                        : Stream.empty())
                 .anyMatch(handler -> !Syntax.alwaysThrows(handler.body()));
   }
 

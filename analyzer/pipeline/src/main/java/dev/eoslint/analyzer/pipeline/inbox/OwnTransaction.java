@@ -47,34 +47,30 @@ record OwnTransaction(Work work) {
   private Stream<InboxObstacle> locks() {
     return work.writes()
         .map(DatabaseAccess::at)
-        .flatMap(
-            write ->
-                Stream.concat(
-                    work.methodsAt(write)
-                        .filter(method -> method.declaration().modifiers().contains("synchronized"))
-                        .map(method -> method.declaration().nameSite()),
-                    CallStack.around(write.site(), write.frame()).stream()
-                        .map(CallStack.Enclosing::statement)
-                        .filter(each -> each instanceof Statement.Synchronized)
-                        .map(Statement::site)
-                        .filter(work::has)))
+        .flatMap(write ->
+            Stream.concat(
+                work.methodsAt(write)
+                    .filter(method -> method.declaration().modifiers().contains("synchronized"))
+                    .map(method -> method.declaration().nameSite()),
+                CallStack.around(write.site(), write.frame()).stream()
+                    .map(CallStack.Enclosing::statement)
+                    .filter(each -> each instanceof Statement.Synchronized)
+                    .map(Statement::site)
+                    .filter(work::has)))
         .map(WorkCalls::lockAt);
   }
 
   /** Returns the transactions of the work that would lose a setting by joining another. */
   private Stream<InboxObstacle> declaredTransactions() {
     return work.accesses().stream()
-        .flatMap(
-            access ->
-                work.transactionsAt(access.at()).stream()
-                    .filter(layer -> !isPlain(layer, access.at())))
-        .map(
-            layer ->
-                new InboxObstacle(
-                    "The transaction at %s loses its settings when it joins that of the inbox."
-                        .formatted(layer.advice().site().briefly()),
-                    "Store the id inside the transaction at %s."
-                        .formatted(layer.advice().site().briefly())));
+        .flatMap(access ->
+            work.transactionsAt(access.at()).stream().filter(layer -> !isPlain(layer, access.at())))
+        .map(layer ->
+            new InboxObstacle(
+                "The transaction at %s loses its settings when it joins that of the inbox."
+                    .formatted(layer.advice().site().briefly()),
+                "Store the id inside the transaction at %s."
+                    .formatted(layer.advice().site().briefly())));
   }
 
   /** Returns whether a transaction has default settings, or stays apart from the inbox's. */
@@ -109,12 +105,11 @@ record OwnTransaction(Work work) {
     return Stream.of("setIsolationLevel", "setIsolationLevelName", "setTimeout")
         .flatMap(work.project()::typesMentioning)
         .filter(type -> type.fileText().contains("TransactionTemplate"))
-        .noneMatch(
-            type ->
-                users.contains(type)
-                    || type.declaredMethods(method -> method.hasAnnotation("Bean"))
-                        .findAny()
-                        .isPresent());
+        .noneMatch(type ->
+            users.contains(type)
+                || type.declaredMethods(method -> method.hasAnnotation("Bean"))
+                    .findAny()
+                    .isPresent());
   }
 
   /**
@@ -123,12 +118,11 @@ record OwnTransaction(Work work) {
   private Stream<InboxObstacle> handlers() {
     return work.accesses().stream()
         .flatMap(this::handlersAround)
-        .map(
-            handler ->
-                new InboxObstacle(
-                    "In the transaction of the inbox, the failure that is caught at %s can undo all writes."
-                        .formatted(handler.site().briefly()),
-                    "Catch it around the transaction, and give the writes after it one of their own."));
+        .map(handler ->
+            new InboxObstacle(
+                "In the transaction of the inbox, the failure that is caught at %s can undo all writes."
+                    .formatted(handler.site().briefly()),
+                "Catch it around the transaction, and give the writes after it one of their own."));
   }
 
   private Stream<Statement.Catch> handlersAround(DatabaseAccess access) {
@@ -164,23 +158,18 @@ record OwnTransaction(Work work) {
   /** Returns the exceptions that would undo a write which has committed before them. */
   private Stream<InboxObstacle> rejections() {
     return work.committedWrites()
-        .flatMap(
-            write -> {
-              List<Transaction> inner = work.transactionsAt(write.at());
-              return LaterThrow.after(write.at(), work.mayHold())
-                  .filter(
-                      later ->
-                          inner.stream()
-                              .noneMatch(
-                                  layer ->
-                                      layer.isSeparate()
-                                          || (later.isIn(layer) && later.rollsBack(layer))));
-            })
-        .map(
-            later ->
-                new InboxObstacle(
-                    "In the transaction of the inbox, the exception at %s undoes a write that has committed before it."
-                        .formatted(later.site().briefly()),
-                    "Return a rejection as the outcome, so that the writes before it still commit."));
+        .flatMap(write -> {
+          List<Transaction> inner = work.transactionsAt(write.at());
+          return LaterThrow.after(write.at(), work.mayHold())
+              .filter(later ->
+                  inner.stream()
+                      .noneMatch(layer ->
+                          layer.isSeparate() || (later.isIn(layer) && later.rollsBack(layer))));
+        })
+        .map(later ->
+            new InboxObstacle(
+                "In the transaction of the inbox, the exception at %s undoes a write that has committed before it."
+                    .formatted(later.site().briefly()),
+                "Return a rejection as the outcome, so that the writes before it still commit."));
   }
 }

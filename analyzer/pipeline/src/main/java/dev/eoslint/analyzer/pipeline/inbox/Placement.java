@@ -60,14 +60,12 @@ record Placement(List<MethodSymbol> chain, List<DatabaseAccess> covered) {
 
     private Optional<Transaction> onlyTransaction() {
       return transactionOf(firstWrite())
-          .filter(
-              transaction ->
-                  writes().stream()
-                      .map(DatabaseAccess::at)
-                      .allMatch(
-                          write ->
-                              transactionOf(write).equals(Optional.of(transaction))
-                                  && isInSameRun(write, transaction)));
+          .filter(transaction ->
+              writes().stream()
+                  .map(DatabaseAccess::at)
+                  .allMatch(write ->
+                      transactionOf(write).equals(Optional.of(transaction))
+                          && isInSameRun(write, transaction)));
     }
 
     private Optional<Transaction> transactionOf(Occurrence write) {

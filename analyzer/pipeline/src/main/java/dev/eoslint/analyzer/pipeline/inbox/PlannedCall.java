@@ -49,20 +49,18 @@ record PlannedCall(Work work, InboxClass type, Optional<Transaction> joined) {
     List<Transaction> own =
         work.transactionsAt(write).stream().filter(Transaction::isSeparate).toList();
     return write.frame().entered().stream()
-        .filter(
-            method ->
-                own.stream().anyMatch(layer -> method.declaration().site().contains(layer.span()))
-                    || (!method.declaration().isGenerated()
-                        && method
-                            .find(Expression.Call.class)
-                            .anyMatch(call -> OWN_CONNECTION.contains(call.name()))))
+        .filter(method ->
+            own.stream().anyMatch(layer -> method.declaration().site().contains(layer.span()))
+                || (!method.declaration().isGenerated()
+                    && method
+                        .find(Expression.Call.class)
+                        .anyMatch(call -> OWN_CONNECTION.contains(call.name()))))
         .findFirst()
-        .map(
-            method ->
-                new InboxObstacle(
-                    "A write commits on its own.",
-                    "The writes of %s() commit on their own, so they need an id of their own there."
-                        .formatted(method.displayName())));
+        .map(method ->
+            new InboxObstacle(
+                "A write commits on its own.",
+                "The writes of %s() commit on their own, so they need an id of their own there."
+                    .formatted(method.displayName())));
   }
 
   /** Returns the transaction if it is meant to keep its writes after some exception. */
@@ -92,10 +90,9 @@ record PlannedCall(Work work, InboxClass type, Optional<Transaction> joined) {
         method.map(MethodSymbol::displayName),
         method
             .filter(any -> !committing.isEmpty())
-            .map(
-                declaring ->
-                    (isOfJta(transaction, declaring) ? "rollbackOn = " : "rollbackFor = ")
-                        + (committing.size() == 1 ? classes : "{" + classes + "}")));
+            .map(declaring ->
+                (isOfJta(transaction, declaring) ? "rollbackOn = " : "rollbackFor = ")
+                    + (committing.size() == 1 ? classes : "{" + classes + "}")));
   }
 
   private static boolean isOfJta(Transaction transaction, MethodSymbol method) {

@@ -33,11 +33,9 @@ public record Records(MethodSymbol entry, boolean copiesRecord) {
   public Optional<RecordVariable> inEntry(Site place) {
     return positionIn(entry, place)
         .map(name -> new RecordVariable(name, /* exists= */ true))
-        .or(
-            () ->
-                Optional.of(
-                        new RecordVariable(freeName("record", List.of(entry)), /* exists= */ false))
-                    .filter(any -> !copiesRecord && isOfSpring() && batch().isEmpty()));
+        .or(() ->
+            Optional.of(new RecordVariable(freeName("record", List.of(entry)), /* exists= */ false))
+                .filter(any -> !copiesRecord && isOfSpring() && batch().isEmpty()));
   }
 
   /** Returns the record or its metadata at a place of any method. */
@@ -111,11 +109,10 @@ public record Records(MethodSymbol entry, boolean copiesRecord) {
         entry
             .find(Expression.Call.class)
             .filter(call -> call.name().equals("forEach") && isBatch.test(call.scope()))
-            .flatMap(
-                call ->
-                    call.arguments().get(0) instanceof Expression.Lambda body
-                        ? body.parameters().stream().map(each -> new Round(call.site(), each))
-                        : Stream.empty()));
+            .flatMap(call ->
+                call.arguments().get(0) instanceof Expression.Lambda body
+                    ? body.parameters().stream().map(each -> new Round(call.site(), each))
+                    : Stream.empty()));
   }
 
   /** Returns whether a loop runs over the records of a batch or a poll. */
@@ -123,10 +120,8 @@ public record Records(MethodSymbol entry, boolean copiesRecord) {
     return loop.element().filter(each -> each.type().simpleName().equals(RECORD)).isPresent()
         || (entry.declaration().site().contains(loop.site())
             && loop.iterable().stream()
-                .anyMatch(
-                    all ->
-                        entry.declaration().parameters().stream()
-                            .anyMatch(entry.part(all)::names)));
+                .anyMatch(all ->
+                    entry.declaration().parameters().stream().anyMatch(entry.part(all)::names)));
   }
 
   /** Returns {@code name}, with a number if one of the methods or its class uses that already. */

@@ -71,11 +71,10 @@ record RepeatedIds(FlowCode code, List<List<Visit>> runs, FactCollector facts) {
   /** Returns whether the first call is in a block whose failure leads to the second. */
   private static boolean isInFailedBlock(Occurrence first, Occurrence second) {
     return CallStack.around(second.site(), second.frame()).stream()
-        .anyMatch(
-            around ->
-                around.statement() instanceof Statement.Try attempt
-                    && !attempt.body().site().contains(around.call())
-                    && first.isWithin(attempt.body().site()));
+        .anyMatch(around ->
+            around.statement() instanceof Statement.Try attempt
+                && !attempt.body().site().contains(around.call())
+                && first.isWithin(attempt.body().site()));
   }
 
   /**
@@ -91,11 +90,10 @@ record RepeatedIds(FlowCode code, List<List<Visit>> runs, FactCollector facts) {
   private static Stream<String> subjects(Occurrence call, Occurrence other) {
     return call.frame().conditions().stream()
         .filter(condition -> !other.frame().conditions().contains(condition))
-        .flatMap(
-            condition ->
-                call.frame().entered().stream()
-                    .flatMap(method -> method.find(Expression.class))
-                    .filter(part -> condition.contains(part.site())))
+        .flatMap(condition ->
+            call.frame().entered().stream()
+                .flatMap(method -> method.find(Expression.class))
+                .filter(part -> condition.contains(part.site())))
         .flatMap(RepeatedIds::operandsOf)
         .filter(operand -> operand.arguments().isEmpty())
         .flatMap(operand -> operand.lastName().or(operand::methodName).stream());

@@ -41,15 +41,10 @@ record RowKeys(FlowCode code, List<DatabaseAccess> accesses) {
   /** Returns whether the listener has certainly added a row to the table before this access. */
   private boolean followsInsert(DatabaseAccess access) {
     return writesBeside(access).stream()
-        .anyMatch(
-            write ->
-                inserts(write)
-                    && write.at().precedes(access.at())
-                    && access
-                        .at()
-                        .frame()
-                        .conditions()
-                        .containsAll(write.at().frame().conditions()));
+        .anyMatch(write ->
+            inserts(write)
+                && write.at().precedes(access.at())
+                && access.at().frame().conditions().containsAll(write.at().frame().conditions()));
   }
 
   /** Returns whether the listener looks into a table to which it only adds rows. */
@@ -74,11 +69,10 @@ record RowKeys(FlowCode code, List<DatabaseAccess> accesses) {
         .meanings()
         .keysAt(write.at().place())
         .map(List::isEmpty)
-        .orElseGet(
-            () ->
-                !write.client().isEmpty()
-                    && argumentsOf(write, code).stream()
-                        .flatMap(entity -> entity.alternatives().stream())
-                        .noneMatch(entity -> entity.reply().isPresent()));
+        .orElseGet(() ->
+            !write.client().isEmpty()
+                && argumentsOf(write, code).stream()
+                    .flatMap(entity -> entity.alternatives().stream())
+                    .noneMatch(entity -> entity.reply().isPresent()));
   }
 }

@@ -113,11 +113,10 @@ record Work(
   boolean writesBefore(Occurrence call) {
     return committedWrites()
         .map(DatabaseAccess::at)
-        .anyMatch(
-            write ->
-                write.precedes(call)
-                    || write.frame().loops().stream()
-                        .anyMatch(loop -> has(loop) && call.frame().loops().contains(loop)));
+        .anyMatch(write ->
+            write.precedes(call)
+                || write.frame().loops().stream()
+                    .anyMatch(loop -> has(loop) && call.frame().loops().contains(loop)));
   }
 
   JavaProject project() {

@@ -48,10 +48,8 @@ record WorkCalls(Work work) {
 
   private Stream<InboxObstacle> locks() {
     return work.calls()
-        .filter(
-            call ->
-                call.type().startsWith("java.util.concurrent.locks.")
-                    || call.method().equals("unlock"))
+        .filter(call ->
+            call.type().startsWith("java.util.concurrent.locks.") || call.method().equals("unlock"))
         .map(call -> lockAt(call.site()));
   }
 
@@ -59,12 +57,11 @@ record WorkCalls(Work work) {
   Stream<InboxObstacle> threadContext() {
     return work.calls()
         .filter(call -> call.type().endsWith("ThreadLocal") && call.method().equals("set"))
-        .map(
-            call ->
-                new InboxObstacle(
-                    "The inbox takes its connection before the thread's context is set at %s."
-                        .formatted(call.site().briefly()),
-                    "Set the context around the transaction."));
+        .map(call ->
+            new InboxObstacle(
+                "The inbox takes its connection before the thread's context is set at %s."
+                    .formatted(call.site().briefly()),
+                "Set the context around the transaction."));
   }
 
   /** Returns the annotations that wrap a write in a retry, a cache or a lock. */
@@ -72,16 +69,14 @@ record WorkCalls(Work work) {
     return work.writes()
         .flatMap(write -> work.methodsAt(write.at()))
         .distinct()
-        .flatMap(
-            method ->
-                method
-                    .annotationsWithOwner()
-                    .filter(
-                        annotation ->
-                            method
-                                .owner()
-                                .annotationTypes(List.of(annotation))
-                                .anyMatch(WorkCalls::isSensitive)))
+        .flatMap(method ->
+            method
+                .annotationsWithOwner()
+                .filter(annotation ->
+                    method
+                        .owner()
+                        .annotationTypes(List.of(annotation))
+                        .anyMatch(WorkCalls::isSensitive)))
         .map(annotation -> beforeCommit("@" + annotation.simpleName(), annotation.site()));
   }
 

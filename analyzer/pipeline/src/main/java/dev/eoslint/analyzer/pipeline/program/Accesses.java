@@ -82,9 +82,8 @@ public final class Accesses {
         events.stream()
             .filter(each -> effectOf(each).isPresent())
             .min(
-                Comparator.comparing(
-                    each ->
-                        effectOf(each).orElseThrow().repetition() == Effect.Repetition.READS_ONLY));
+                Comparator.comparing(each ->
+                    effectOf(each).orElseThrow().repetition() == Effect.Repetition.READS_ONLY));
     Optional<Effect> effect = event.flatMap(Accesses::effectOf);
     Optional<Step.Check> check = meanings.checkAt(place);
     Optional<Step.Write> write = meanings.writeAt(place);
@@ -133,11 +132,10 @@ public final class Accesses {
             .map(Frame::handled)
             .orElse(Set.of())
             .stream()
-            .filter(
-                caught ->
-                    call.stream()
-                        .allMatch(
-                            it -> Failures.isDeclared(caught, it.type(), name, it.frame().type())))
+            .filter(caught ->
+                call.stream()
+                    .allMatch(
+                        it -> Failures.isDeclared(caught, it.type(), name, it.frame().type())))
             .collect(Collectors.toSet());
     String client = call.map(Call::type).orElse("") + " " + name;
     Step.Access access =
@@ -153,18 +151,17 @@ public final class Accesses {
             Outages.withOwn(Outages.of(client, relational, handled), call),
             call.filter(known -> returnsStatus(known, name)).isPresent(),
             check
-                .map(
-                    known ->
-                        new Step.Check(
-                            known.store(),
-                            known.claims() && !reads,
-                            known.byState(),
-                            known.scalar(),
-                            known.column(),
-                            known.guards(),
-                            known.marks(),
-                            known.returned(),
-                            known.selection()))
+                .map(known ->
+                    new Step.Check(
+                        known.store(),
+                        known.claims() && !reads,
+                        known.byState(),
+                        known.scalar(),
+                        known.column(),
+                        known.guards(),
+                        known.marks(),
+                        known.returned(),
+                        known.selection()))
                 .orElse(null),
             write.orElse(null),
             // The write of a setter fails in the flush, and so takes the commit with it.
@@ -188,10 +185,8 @@ public final class Accesses {
         effect.evidence().stream()
             .filter(each -> each.accepted() && !isViolation(each))
             .filter(each -> each.domain().isEmpty() || each.site().equals(effect.site()))
-            .filter(
-                each ->
-                    each.kind() != IdempotencyEvidence.Kind.DUPLICATE_CHECK
-                        || each.domain().isEmpty())
+            .filter(each ->
+                each.kind() != IdempotencyEvidence.Kind.DUPLICATE_CHECK || each.domain().isEmpty())
             .toList();
     if (effect.repetition() == Effect.Repetition.READS_ONLY) {
       return Repetition.READS;

@@ -52,22 +52,20 @@ final class CallActions {
     this.seesPositions =
         code.loop()
             .flatMap(PollLoop::consumer)
-            .filter(
-                consumer ->
-                    !consumer.keepsPositions()
-                        || trace.events().stream().anyMatch(event -> event.calls("seek")))
+            .filter(consumer ->
+                !consumer.keepsPositions()
+                    || trace.events().stream().anyMatch(event -> event.calls("seek")))
             .isPresent();
     this.onlyObserves =
         role == Programs.Role.PIPELINE
             && !code.onlyProduces()
             && code.flow().outputs().isEmpty()
-            && !code.has(
-                event ->
-                    event.isWork()
-                        || isUnseenWork(event)
-                        || Accesses.effectOf(event)
-                            .filter(effect -> effect.repetition() != Effect.Repetition.READS_ONLY)
-                            .isPresent());
+            && !code.has(event ->
+                event.isWork()
+                    || isUnseenWork(event)
+                    || Accesses.effectOf(event)
+                        .filter(effect -> effect.repetition() != Effect.Repetition.READS_ONLY)
+                        .isPresent());
   }
 
   Optional<Meaning> at(Place place, List<Event> events) {
@@ -82,21 +80,17 @@ final class CallActions {
         .or(() -> call.flatMap(this::marker))
         .or(() -> unseen(call, events))
         .or(() -> call.flatMap(known -> rejecting(known, events)))
-        .or(
-            () ->
-                call.filter(
-                        known ->
-                            onlyObserves
-                                && ReportingMethods.contains(known.method())
-                                && !known.frame().handlesException())
-                    .filter(
-                        known ->
-                            code.loop()
-                                .flatMap(PollLoop::site)
-                                .map(known.frame().loops()::contains)
-                                .orElse(true))
-                    .map(
-                        known -> new Meaning(known.name(), Step.Marker.OBSERVE, Optional.empty())));
+        .or(() ->
+            call.filter(known ->
+                    onlyObserves
+                        && ReportingMethods.contains(known.method())
+                        && !known.frame().handlesException())
+                .filter(known ->
+                    code.loop()
+                        .flatMap(PollLoop::site)
+                        .map(known.frame().loops()::contains)
+                        .orElse(true))
+                .map(known -> new Meaning(known.name(), Step.Marker.OBSERVE, Optional.empty())));
   }
 
   /** All resources of a {@code try} are closed at one site. */
@@ -118,11 +112,10 @@ final class CallActions {
   private Client closing(Optional<Event> close) {
     return close
                 .flatMap(event -> event.as(Event.ClientCall.class))
-                .filter(
-                    producer ->
-                        code.events(event -> event.calls("beginTransaction"))
-                            .flatMap(begin -> begin.as(Event.ClientCall.class).stream())
-                            .allMatch(begin -> begin.object() == producer.object()))
+                .filter(producer ->
+                    code.events(event -> event.calls("beginTransaction"))
+                        .flatMap(begin -> begin.as(Event.ClientCall.class).stream())
+                        .allMatch(begin -> begin.object() == producer.object()))
                 .isPresent()
             && code.has(event -> event.calls("beginTransaction"))
         ? Client.CLOSE_TRANSACTIONAL
@@ -137,20 +130,18 @@ final class CallActions {
   private boolean isOfConsumer(Event event) {
     return code.loop()
         .map(loop -> loop.isOfConsumer(event))
-        .orElseGet(
-            () ->
-                role == Programs.Role.PIPELINE
-                    && !code.onlyProduces()
-                    && event
-                        .as(Event.ClientCall.class)
-                        .flatMap(Event.ClientCall::client)
-                        .filter(
-                            client ->
-                                trace
-                                    .calls()
-                                    .at(client.creation())
-                                    .anyMatch(call -> call.method().equals("<init>")))
-                        .isEmpty());
+        .orElseGet(() ->
+            role == Programs.Role.PIPELINE
+                && !code.onlyProduces()
+                && event
+                    .as(Event.ClientCall.class)
+                    .flatMap(Event.ClientCall::client)
+                    .filter(client ->
+                        trace
+                            .calls()
+                            .at(client.creation())
+                            .anyMatch(call -> call.method().equals("<init>")))
+                    .isEmpty());
   }
 
   private Optional<Meaning> client(Call call, Site site, List<Event> events) {
@@ -173,11 +164,10 @@ final class CallActions {
     } else if (KafkaTypes.isConsumer(type)) {
       event = first(events, each -> each.calls(call.method()) && isOfConsumer(each));
       action =
-          event.flatMap(
-              own ->
-                  isStrayPoll(call)
-                      ? Optional.of(Client.STRAY_POLL)
-                      : Optional.ofNullable(OF_CONSUMER.get(call.method())).map(Client::valueOf));
+          event.flatMap(own ->
+              isStrayPoll(call)
+                  ? Optional.of(Client.STRAY_POLL)
+                  : Optional.ofNullable(OF_CONSUMER.get(call.method())).map(Client::valueOf));
       if (action.isEmpty() && call.method().equals("poll") && isBesideOwnPoll(call)) {
         action = Optional.of(Client.OTHER_POLL);
       }
@@ -209,12 +199,9 @@ final class CallActions {
     String name = call.map(Call::name).orElse("acknowledge");
     return first(events, event -> event.is(Operation.Basic.ACKNOWLEDGE))
         .map(event -> new Meaning(name, Client.ACKNOWLEDGE, Optional.of(event)))
-        .or(
-            () ->
-                first(
-                        events,
-                        event -> event.is(Operation.Basic.REPOSITION) && name.endsWith("nack"))
-                    .map(event -> new Meaning(name, nack(call), Optional.of(event))));
+        .or(() ->
+            first(events, event -> event.is(Operation.Basic.REPOSITION) && name.endsWith("nack"))
+                .map(event -> new Meaning(name, nack(call), Optional.of(event))));
   }
 
   /** Spring seeks back after a nack, while SmallRye applies its failure strategy. */
@@ -295,9 +282,8 @@ final class CallActions {
         port
             || unseen
                 .filter(each -> !each.isFunction())
-                .filter(
-                    each ->
-                        each.risk().isWork(trace.meanings().isDropped(event.orElseThrow().site())))
+                .filter(each ->
+                    each.risk().isWork(trace.meanings().isDropped(event.orElseThrow().site())))
                 .isPresent();
     Set<String> handled =
         event

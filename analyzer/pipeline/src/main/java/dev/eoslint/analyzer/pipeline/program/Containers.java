@@ -30,12 +30,11 @@ final class Containers {
       FlowFact flow, Delivery delivery, Handling handling, Container.Signature signature) {
     Optional<Claim> early =
         flow.claims().stream()
-            .filter(
-                claim ->
-                    (claim.fact() == Claim.Commit.BEFORE_PROCESSING
-                            || (claim.fact() == Claim.Commit.REGARDLESS_OF_PROCESSING
-                                && delivery.proxyFork().isEmpty()))
-                        && delivery.commit() == Delivery.Commit.ON_RETURN)
+            .filter(claim ->
+                (claim.fact() == Claim.Commit.BEFORE_PROCESSING
+                        || (claim.fact() == Claim.Commit.REGARDLESS_OF_PROCESSING
+                            && delivery.proxyFork().isEmpty()))
+                    && delivery.commit() == Delivery.Commit.ON_RETURN)
             .findFirst();
     boolean transactional =
         delivery.transactional()
@@ -46,11 +45,10 @@ final class Containers {
         switch (transactional ? Delivery.Commit.ON_RETURN : delivery.commit()) {
           case ON_RETURN ->
               early
-                  .map(
-                      claim ->
-                          claim.fact() == Claim.Commit.BEFORE_PROCESSING
-                              ? Commit.BEFORE_CALL
-                              : Commit.AT_ANY_TIME)
+                  .map(claim ->
+                      claim.fact() == Claim.Commit.BEFORE_PROCESSING
+                          ? Commit.BEFORE_CALL
+                          : Commit.AT_ANY_TIME)
                   .orElse(Commit.ON_RETURN);
           case ON_ACKNOWLEDGMENT -> Commit.ON_ACKNOWLEDGMENT;
           case IMMEDIATELY -> Commit.IMMEDIATELY;

@@ -130,11 +130,10 @@ public final class FlowCode {
     if (methods == null) {
       Set<MethodSymbol> found = new LinkedHashSet<>();
       events.forEach(event -> found.addAll(event.frame().entered()));
-      loop.ifPresent(
-          known ->
-              known.poll().frame().entered().stream()
-                  .limit(known.path().size())
-                  .forEach(found::remove));
+      loop.ifPresent(known ->
+          known.poll().frame().entered().stream()
+              .limit(known.path().size())
+              .forEach(found::remove));
       methods = Collections.unmodifiableSet(found);
     }
     return methods;
@@ -195,8 +194,7 @@ public final class FlowCode {
   public Optional<Event> beginBefore(Event event) {
     return events(begin -> begin.calls("beginTransaction") && begin.order() < event.order())
         .reduce((earlier, later) -> later)
-        .filter(
-            any ->
-                has(commit -> commit.calls("commitTransaction") && commit.order() > event.order()));
+        .filter(any ->
+            has(commit -> commit.calls("commitTransaction") && commit.order() > event.order()));
   }
 }

@@ -71,11 +71,10 @@ final class FlowStepClassifier implements StepClassifier {
         new Place(site, path),
         asked ->
             closest(asked)
-                .flatMap(
-                    place ->
-                        actions
-                            .at(place, eventsAt(place))
-                            .map(meaning -> step(asked, place, meaning))));
+                .flatMap(place ->
+                    actions
+                        .at(place, eventsAt(place))
+                        .map(meaning -> step(asked, place, meaning))));
   }
 
   @Override
@@ -85,11 +84,10 @@ final class FlowStepClassifier implements StepClassifier {
         List.of(asked, type),
         key ->
             closest(asked)
-                .flatMap(
-                    place ->
-                        actions
-                            .closeOf(type, eventsAt(place))
-                            .map(meaning -> step(asked, place, meaning))));
+                .flatMap(place ->
+                    actions
+                        .closeOf(type, eventsAt(place))
+                        .map(meaning -> step(asked, place, meaning))));
   }
 
   private Step step(Place asked, Place seen, CallActions.Meaning meaning) {

@@ -87,12 +87,10 @@ public final class FlowTraits {
     trace
         .calls()
         .all()
-        .forEach(
-            call ->
-                call.frame()
-                    .method()
-                    .ifPresent(
-                        method -> gives.merge(method, isLate(call, trace), Boolean::logicalOr)));
+        .forEach(call ->
+            call.frame()
+                .method()
+                .ifPresent(method -> gives.merge(method, isLate(call, trace), Boolean::logicalOr)));
     trace.events().stream()
         .filter(event -> isOfTransaction(event) || event.what() instanceof Event.ClientCall)
         .forEach(event -> event.frame().method().ifPresent(method -> gives.put(method, true)));
@@ -126,11 +124,10 @@ public final class FlowTraits {
             "beginTransaction", "sendOffsetsToTransaction", "commitTransaction", "abortTransaction")
         || event.has(Event.Trait.PERHAPS_IN_TRANSACTION)
         || event.step().stream()
-            .flatMap(
-                step ->
-                    step.operation() instanceof Operation.Send send
-                        ? send.producer().stream()
-                        : Stream.empty())
+            .flatMap(step ->
+                step.operation() instanceof Operation.Send send
+                    ? send.producer().stream()
+                    : Stream.empty())
             .anyMatch(producer -> !producer.identities().isEmpty());
   }
 

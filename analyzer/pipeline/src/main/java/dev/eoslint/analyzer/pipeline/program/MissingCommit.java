@@ -34,10 +34,9 @@ public record MissingCommit(Site poll, Site autoCommit, SettingValue reset) {
     return loop.consumer()
         .filter(any -> loop.site().isPresent() && automatic.setting().is("false"))
         .filter(consumer -> hasLastingGroup(consumer) && !mayKeepPlace(consumer, facts))
-        .filter(
-            any ->
-                code.events(Event::isWorkOrUnseenWork)
-                    .anyMatch(work -> code.effectAt(work.site()).flatMap(SideWork::of).isEmpty()))
+        .filter(any ->
+            code.events(Event::isWorkOrUnseenWork)
+                .anyMatch(work -> code.effectAt(work.site()).flatMap(SideWork::of).isEmpty()))
         .map(it -> SettingValue.assuming(it.configs(), "auto.offset.reset", "latest", poll))
         .filter(reset -> reset.is("latest") || reset.text().isEmpty())
         .map(reset -> new MissingCommit(poll, automatic.setting().site(), reset));
@@ -48,11 +47,10 @@ public record MissingCommit(Site poll, Site autoCommit, SettingValue reset) {
    */
   public static Stream<Call> madeElsewhere(PollLoop loop, FactCollector facts) {
     return facts.traces().stream()
-        .flatMap(
-            trace ->
-                trace.events().stream()
-                    .filter(event -> event.calls("commitSync", "commitAsync") && isFor(loop, event))
-                    .flatMap(commit -> trace.calls().at(commit.site())));
+        .flatMap(trace ->
+            trace.events().stream()
+                .filter(event -> event.calls("commitSync", "commitAsync") && isFor(loop, event))
+                .flatMap(commit -> trace.calls().at(commit.site())));
   }
 
   private static boolean isFor(PollLoop loop, Event commit) {

@@ -30,10 +30,9 @@ public final class Outages {
    */
   static List<String> of(String client, boolean relational, Set<String> handled) {
     return ClientFailures.of(client)
-        .or(
-            () ->
-                ClientFailures.of("org.springframework.data")
-                    .filter(any -> relational && Guess.REPOSITORY_CALL.matches(client)))
+        .or(() ->
+            ClientFailures.of("org.springframework.data")
+                .filter(any -> relational && Guess.REPOSITORY_CALL.matches(client)))
         .map(row -> under(row, handled))
         .orElseGet(() -> ofUnknown("", handled));
   }
@@ -43,12 +42,10 @@ public final class Outages {
     return Stream.concat(
             Stream.of(Exceptions.UNCHECKED),
             handled.stream()
-                .filter(
-                    name -> {
-                      String simple = Words.afterLastDot(name);
-                      return Failures.canThrow(client, List.of(), name)
-                          && !Failures.isOfSend(simple);
-                    })
+                .filter(name -> {
+                  String simple = Words.afterLastDot(name);
+                  return Failures.canThrow(client, List.of(), name) && !Failures.isOfSend(simple);
+                })
                 .map(Exceptions::nameOf)
                 .sorted())
         .distinct()

@@ -86,10 +86,9 @@ public final class Ownership {
   private static List<Event> concerningKafka(Trace trace) {
     boolean usesClient =
         trace.events().stream()
-            .anyMatch(
-                event ->
-                    (event.isSend() || event.what() instanceof Event.ClientCall)
-                        && isOutsideKafka(event));
+            .anyMatch(event ->
+                (event.isSend() || event.what() instanceof Event.ClientCall)
+                    && isOutsideKafka(event));
     return trace.events().stream().filter(event -> usesClient || !isOutsideKafka(event)).toList();
   }
 
@@ -149,12 +148,11 @@ public final class Ownership {
     }
     return frame.entered().stream()
         .findFirst()
-        .map(
-            method ->
-                add(
-                    entry,
-                    FlowFacts.origin(Flow.Kind.LISTENER, framework.displayName(), method),
-                    consumer));
+        .map(method ->
+            add(
+                entry,
+                FlowFacts.origin(Flow.Kind.LISTENER, framework.displayName(), method),
+                consumer));
   }
 
   private FlowFact add(Site entry, Flow.Origin origin, Optional<ClientFact> consumer) {
@@ -207,12 +205,11 @@ public final class Ownership {
   private static boolean onlyJoins(PollLoop loop, List<PollLoop> all, Trace trace) {
     return loop.polls().stream().allMatch(poll -> trace.meanings().isDropped(poll.site()))
         || all.stream()
-            .anyMatch(
-                other ->
-                    !other.equals(loop)
-                        && other.isOfConsumer(loop.poll())
-                        && usesRecords(other, trace)
-                        && (!usesRecords(loop, trace) || isAround(loop, other)));
+            .anyMatch(other ->
+                !other.equals(loop)
+                    && other.isOfConsumer(loop.poll())
+                    && usesRecords(other, trace)
+                    && (!usesRecords(loop, trace) || isAround(loop, other)));
   }
 
   private static boolean isAround(PollLoop outer, PollLoop inner) {
@@ -223,10 +220,9 @@ public final class Ownership {
 
   private static boolean usesRecords(PollLoop loop, Trace trace) {
     return trace.events().stream()
-        .anyMatch(
-            event ->
-                (PollLoop.isOnRecords(event) || event.what() instanceof Event.Unseen)
-                    && loop.holds(event, event.frame()));
+        .anyMatch(event ->
+            (PollLoop.isOnRecords(event) || event.what() instanceof Event.Unseen)
+                && loop.holds(event, event.frame()));
   }
 
   /** A poll outside any loop may only join the group, or look at a few records. */
@@ -241,20 +237,19 @@ public final class Ownership {
     Optional<Event> first = events.stream().filter(Event::isSend).findFirst();
     return first
         .flatMap(send -> send.frame().entered().stream().findFirst())
-        .map(
-            root -> {
-              Flow.Origin origin =
-                  FlowFacts.origin(
-                      Flow.Kind.PRODUCER, frameworkOf(first.get().step().orElseThrow()), root);
-              FlowCode code =
-                  new FlowCode(
-                      facts.flows().add(root.declaration().nameSite(), origin),
-                      trace,
-                      Optional.empty(),
-                      this);
-              events.forEach(code::add);
-              return code;
-            });
+        .map(root -> {
+          Flow.Origin origin =
+              FlowFacts.origin(
+                  Flow.Kind.PRODUCER, frameworkOf(first.get().step().orElseThrow()), root);
+          FlowCode code =
+              new FlowCode(
+                  facts.flows().add(root.declaration().nameSite(), origin),
+                  trace,
+                  Optional.empty(),
+                  this);
+          events.forEach(code::add);
+          return code;
+        });
   }
 
   private static String frameworkOf(TracedStep send) {

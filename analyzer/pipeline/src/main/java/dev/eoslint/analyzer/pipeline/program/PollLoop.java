@@ -110,11 +110,10 @@ public record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> pa
     if (frame.detachments() < poll().frame().detachments()) {
       return false;
     }
-    return site.map(
-            loop ->
-                frame.loops().contains(loop)
-                    && frame.path().size() >= path.size()
-                    && frame.path().subList(0, path.size()).equals(path))
+    return site.map(loop ->
+            frame.loops().contains(loop)
+                && frame.path().size() >= path.size()
+                && frame.path().subList(0, path.size()).equals(path))
         .orElseGet(() -> event.order() >= poll().order());
   }
 
@@ -123,16 +122,14 @@ public record PollLoop(List<Event> polls, Optional<Site> site, List<CallStep> pa
     Site place = site.orElse(poll().site());
     return Syntax.methodAround(place, frame)
         .or(frame::method)
-        .map(
-            method ->
-                FlowFacts.origin(Flow.Kind.LOOP, Framework.KAFKA_CLIENTS.displayName(), method))
-        .map(
-            named ->
-                new Flow.Origin(
-                    named.kind(),
-                    named.framework(),
-                    named.qualifiedName(),
-                    named.name(),
-                    site.orElse(named.declaration())));
+        .map(method ->
+            FlowFacts.origin(Flow.Kind.LOOP, Framework.KAFKA_CLIENTS.displayName(), method))
+        .map(named ->
+            new Flow.Origin(
+                named.kind(),
+                named.framework(),
+                named.qualifiedName(),
+                named.name(),
+                site.orElse(named.declaration())));
   }
 }

@@ -96,28 +96,25 @@ public final class Programs {
           roots.stream()
               .limit(1)
               .flatMap(root -> root.method().stream())
-              .filter(
-                  method ->
-                      method.parameterTypes().anyMatch(type -> type.name().equals(RESULT_FUTURE)))
+              .filter(method ->
+                  method.parameterTypes().anyMatch(type -> type.name().equals(RESULT_FUTURE)))
               .findFirst();
       return function.isPresent()
           && trace
               .calls()
               .all()
               .filter(call -> call.type().equals(RESULT_FUTURE) && call.method().equals("complete"))
-              .anyMatch(
-                  call ->
-                      call.frame().detachments() > roots.get(0).frame().detachments()
-                          && call.frame().entered().contains(function.get()));
+              .anyMatch(call ->
+                  call.frame().detachments() > roots.get(0).frame().detachments()
+                      && call.frame().entered().contains(function.get()));
     }
 
     public boolean checkpoints() {
       return role == Role.USER_CODE
           && roots.get(0).frame().type().lineage().stream()
               .flatMap(type -> type.declaration().methods().stream())
-              .filter(
-                  method ->
-                      BEFORE_CHECKPOINT.contains(method.name() + "/" + method.parameters().size()))
+              .filter(method ->
+                  BEFORE_CHECKPOINT.contains(method.name() + "/" + method.parameters().size()))
               .flatMap(method -> method.body().stream())
               .anyMatch(body -> !body.statements().isEmpty());
     }
@@ -161,13 +158,12 @@ public final class Programs {
    */
   public static Optional<Plan> ofLoopAlone(FlowCode code) {
     return code.loop()
-        .flatMap(
-            loop ->
-                code.trace()
-                    .recording()
-                    .methodAt(loop.path())
-                    .filter(method -> holdsAllCalls(method, loop, code.trace()))
-                    .flatMap(method -> loop(code, loop, Optional.of(method))));
+        .flatMap(loop ->
+            code.trace()
+                .recording()
+                .methodAt(loop.path())
+                .filter(method -> holdsAllCalls(method, loop, code.trace()))
+                .flatMap(method -> loop(code, loop, Optional.of(method))));
   }
 
   /** Returns how a poll loop commits, for a pass that finds its code by itself. */
@@ -188,15 +184,9 @@ public final class Programs {
     boolean autoCommit = AutoCommit.of(code, loop).isOn();
     return start
         .filter(root -> loop.site().isPresent())
-        .map(
-            root ->
-                new Plan(
-                    code,
-                    code.trace(),
-                    List.of(root),
-                    Optional.empty(),
-                    autoCommit,
-                    Role.PIPELINE));
+        .map(root ->
+            new Plan(
+                code, code.trace(), List.of(root), Optional.empty(), autoCommit, Role.PIPELINE));
   }
 
   private static SettingValue setting(PollLoop loop, String key, String byDefault) {
@@ -222,44 +212,42 @@ public final class Programs {
   private static Optional<Plan> sender(FlowCode code) {
     Site entry = code.flow().entry();
     return declaredRoot(code)
-        .map(
-            root -> {
-              Commit commit =
-                  code.has(event -> event.isSend() && Relays.isRelay(event.step().orElseThrow()))
-                      ? Commit.SCHEDULE
-                      : Commit.CALLER;
-              return new Plan(
-                  code,
-                  code.trace(),
-                  List.of(root),
-                  Optional.of(
-                      repeating(
-                          entry,
-                          commit,
-                          /* transactional= */ false,
-                          /* awaits= */ true,
-                          Signatures.ofSender(root))),
-                  false,
-                  Role.PIPELINE);
-            });
+        .map(root -> {
+          Commit commit =
+              code.has(event -> event.isSend() && Relays.isRelay(event.step().orElseThrow()))
+                  ? Commit.SCHEDULE
+                  : Commit.CALLER;
+          return new Plan(
+              code,
+              code.trace(),
+              List.of(root),
+              Optional.of(
+                  repeating(
+                      entry,
+                      commit,
+                      /* transactional= */ false,
+                      /* awaits= */ true,
+                      Signatures.ofSender(root))),
+              false,
+              Role.PIPELINE);
+        });
   }
 
   private static Optional<Plan> listener(FlowCode code, Delivery delivery) {
     return declaredRoot(code)
-        .map(
-            root ->
-                new Plan(
-                    code,
-                    code.trace(),
-                    Containers.roots(root, code.trace().handling()),
-                    Optional.of(
-                        Containers.of(
-                            code.flow(),
-                            delivery,
-                            code.trace().handling(),
-                            Signatures.ofListener(code, root))),
-                    false,
-                    Role.PIPELINE));
+        .map(root ->
+            new Plan(
+                code,
+                code.trace(),
+                Containers.roots(root, code.trace().handling()),
+                Optional.of(
+                    Containers.of(
+                        code.flow(),
+                        delivery,
+                        code.trace().handling(),
+                        Signatures.ofListener(code, root))),
+                false,
+                Role.PIPELINE));
   }
 
   /** A function bean only returns the code that gets the records, which then runs as a root. */
@@ -271,15 +259,13 @@ public final class Programs {
             .toList();
     Optional<Root> declared =
         roots.stream()
-            .filter(
-                root ->
-                    root.method()
-                        .filter(
-                            method ->
-                                method.declaration().site().equals(declaration)
-                                    || (Weaver.hasWritten(method)
-                                        && declaration.contains(method.declaration().site())))
-                        .isPresent())
+            .filter(root ->
+                root.method()
+                    .filter(method ->
+                        method.declaration().site().equals(declaration)
+                            || (Weaver.hasWritten(method)
+                                && declaration.contains(method.declaration().site())))
+                    .isPresent())
             .filter(root -> root.parameters() > 0 || code.onlyProduces())
             .findFirst();
     return declared.isPresent()
@@ -288,11 +274,10 @@ public final class Programs {
             .flatMap(event -> threadOf(event, code).stream())
             .filter(roots::contains)
             .findFirst()
-            .or(
-                () ->
-                    roots.stream()
-                        .filter(root -> declaration.contains(root.site()))
-                        .reduce((first, last) -> last))
+            .or(() ->
+                roots.stream()
+                    .filter(root -> declaration.contains(root.site()))
+                    .reduce((first, last) -> last))
             .or(() -> roots.stream().reduce((first, last) -> last));
   }
 
@@ -300,15 +285,14 @@ public final class Programs {
     return code.trace()
         .handling()
         .recoverer()
-        .map(
-            recoverer ->
-                new Plan(
-                    code,
-                    recoverer.trace(),
-                    List.of(recoverer.code()),
-                    Optional.of(ofRecoverer(code, recoverer.handler())),
-                    false,
-                    Role.RECOVERER));
+        .map(recoverer ->
+            new Plan(
+                code,
+                recoverer.trace(),
+                List.of(recoverer.code()),
+                Optional.of(ofRecoverer(code, recoverer.handler())),
+                false,
+                Role.RECOVERER));
   }
 
   private static List<Plan> userCode(FlowCode code) {
@@ -321,9 +305,8 @@ public final class Programs {
       } else if (getsRecords(root) && seen.add(List.of(root.site(), root.frame().path()))) {
         List<Root> roots = new ArrayList<>();
         initializers.stream()
-            .filter(
-                each ->
-                    root.method().isPresent() && each.frame().self().equals(root.frame().self()))
+            .filter(each ->
+                root.method().isPresent() && each.frame().self().equals(root.frame().self()))
             .reduce((first, last) -> last)
             .ifPresent(roots::add);
         roots.add(root);

@@ -31,10 +31,9 @@ record SendActions(FlowCode code, Trace trace, Programs.Role role) {
       boolean begun =
           events.stream()
               .flatMap(each -> each.as(Event.ClientCall.class).stream())
-              .anyMatch(
-                  each ->
-                      !each.transactions().isEmpty()
-                          || each.traits().contains(Event.Trait.PERHAPS_IN_TRANSACTION));
+              .anyMatch(each ->
+                  !each.transactions().isEmpty()
+                      || each.traits().contains(Event.Trait.PERHAPS_IN_TRANSACTION));
       boolean bound = begun || (transactional && !code.isInPlainMode(event));
       return new Meaning(
           name,
@@ -76,13 +75,12 @@ record SendActions(FlowCode code, Trace trace, Programs.Role role) {
         || call.get().method().endsWith("AndForget")) {
       return code.isStated(site)
               && code.flow().outputs().stream()
-                  .noneMatch(
-                      output ->
-                          output.site().equals(site)
-                              && output
-                                  .confirmation()
-                                  .filter(claim -> claim.fact() == Claim.Confirmation.IGNORED)
-                                  .isPresent())
+                  .noneMatch(output ->
+                      output.site().equals(site)
+                          && output
+                              .confirmation()
+                              .filter(claim -> claim.fact() == Claim.Confirmation.IGNORED)
+                              .isPresent())
           ? Completion.MANAGED
           : Completion.NEVER;
     }

@@ -98,9 +98,8 @@ public final class ShallowListeners implements SkipPolicy {
     facts
         .flows()
         .running()
-        .flatMap(
-            listener ->
-                Syntax.declaredAround(listener.origin().declaration(), running.get(0).owner()))
+        .flatMap(listener ->
+            Syntax.declaredAround(listener.origin().declaration(), running.get(0).owner()))
         .ifPresent(running::add);
     List<Trace> traces = facts.traces();
     return isUneventful() && !forecast.get().matters(running, traces.subList(0, traces.size() - 1));

@@ -29,9 +29,8 @@ final class Signatures {
     Map<String, Header> headers = new HashMap<>();
     listener.method().stream()
         .flatMap(method -> method.declaration().parameters().stream())
-        .forEach(
-            parameter ->
-                headerOf(parameter).ifPresent(header -> headers.put(parameter.name(), header)));
+        .forEach(parameter ->
+            headerOf(parameter).ifPresent(header -> headers.put(parameter.name(), header)));
     boolean sendsResult =
         code.flow().outputs().stream()
             .anyMatch(output -> code.trace().calls().at(output.site()).findAny().isEmpty());

@@ -66,15 +66,14 @@ public record Surroundings(FlowCode code, Occurrence call) {
   public Stream<Transaction> intendedTransactions() {
     Stream<Transaction> unnamed =
         call.frame().entered().stream()
-            .flatMap(
-                method ->
-                    code.advisers().stream()
-                        .flatMap(adviser -> adviser.transactions(method, frameOf(method)).stream())
-                        .filter(AroundAdvice.Transaction.class::isInstance)
-                        .map(AroundAdvice.Transaction.class::cast)
-                        .filter(advice -> advice.resource() == AroundAdvice.Resource.KAFKA)
-                        .filter(advice -> namesNoManager(method, advice.site()))
-                        .map(advice -> new Transaction(method.declaration().site(), advice)));
+            .flatMap(method ->
+                code.advisers().stream()
+                    .flatMap(adviser -> adviser.transactions(method, frameOf(method)).stream())
+                    .filter(AroundAdvice.Transaction.class::isInstance)
+                    .map(AroundAdvice.Transaction.class::cast)
+                    .filter(advice -> advice.resource() == AroundAdvice.Resource.KAFKA)
+                    .filter(advice -> namesNoManager(method, advice.site()))
+                    .map(advice -> new Transaction(method.declaration().site(), advice)));
     return Stream.concat(transactions().map(Transaction.class::cast), unnamed)
         .distinct()
         .sorted(outwardOrder());
@@ -85,14 +84,13 @@ public record Surroundings(FlowCode code, Occurrence call) {
     return method
         .annotationsWithOwner()
         .filter(each -> each.site().equals(annotation))
-        .anyMatch(
-            each ->
-                each.member("transactionManager").isEmpty()
-                    && (each.member("value").isEmpty()
-                        || method
-                            .owner()
-                            .annotationTypes(List.of(each))
-                            .noneMatch(type -> type.startsWith("org.springframework."))));
+        .anyMatch(each ->
+            each.member("transactionManager").isEmpty()
+                && (each.member("value").isEmpty()
+                    || method
+                        .owner()
+                        .annotationTypes(List.of(each))
+                        .noneMatch(type -> type.startsWith("org.springframework."))));
   }
 
   private Stream<Site> calls() {
@@ -106,17 +104,14 @@ public record Surroundings(FlowCode code, Occurrence call) {
 
   private Stream<Layer> statements() {
     return CallStack.around(call.site(), call.frame()).stream()
-        .flatMap(
-            level -> {
-              if (level.statement() instanceof Statement.Try attempt
-                  && attempt.body().site().contains(level.call())) {
-                return Stream.of(new Attempt(attempt.site(), attempt, level.method()));
-              }
-              Site site = level.statement().site();
-              return call.frame().loops().contains(site)
-                  ? Stream.of(new Loop(site))
-                  : Stream.empty();
-            });
+        .flatMap(level -> {
+          if (level.statement() instanceof Statement.Try attempt
+              && attempt.body().site().contains(level.call())) {
+            return Stream.of(new Attempt(attempt.site(), attempt, level.method()));
+          }
+          Site site = level.statement().site();
+          return call.frame().loops().contains(site) ? Stream.of(new Loop(site)) : Stream.empty();
+        });
   }
 
   /** Only Spring throws at the commit of a transaction that is marked for rollback. */
@@ -126,14 +121,12 @@ public record Surroundings(FlowCode code, Occurrence call) {
     }
     Stream<Layer> methods =
         call.frame().entered().stream()
-            .flatMap(
-                method ->
-                    code.advisers().stream()
-                        .flatMap(
-                            adviser ->
-                                ofDatabase(
-                                    method.declaration().site(),
-                                    adviser.transactions(method, frameOf(method)))));
+            .flatMap(method ->
+                code.advisers().stream()
+                    .flatMap(adviser ->
+                        ofDatabase(
+                            method.declaration().site(),
+                            adviser.transactions(method, frameOf(method)))));
     Stream<Layer> templates =
         calls()
             .flatMap(site -> Syntax.expressionsAround(site, call.frame()).stream())
@@ -151,14 +144,12 @@ public record Surroundings(FlowCode code, Occurrence call) {
   private Stream<Layer> ofDatabase(Site span, List<AroundAdvice> advice) {
     String database = code.trace().meanings().databaseAt(Place.of(call.site(), call.frame()));
     return advice.stream()
-        .flatMap(
-            each ->
-                each instanceof AroundAdvice.Transaction transaction
-                        && transaction.resource() == AroundAdvice.Resource.DATABASE
-                        && (transaction.manager().isEmpty()
-                            || transaction.manager().equals(database))
-                    ? Stream.of(new Transaction(span, transaction))
-                    : Stream.empty());
+        .flatMap(each ->
+            each instanceof AroundAdvice.Transaction transaction
+                    && transaction.resource() == AroundAdvice.Resource.DATABASE
+                    && (transaction.manager().isEmpty() || transaction.manager().equals(database))
+                ? Stream.of(new Transaction(span, transaction))
+                : Stream.empty());
   }
 
   /** Returns enough of a caller's frame to tell whether a proxy has seen its call. */

@@ -49,14 +49,13 @@ final class TraitForecast {
     this.demand = demand;
     this.advisers = advisers;
     this.hasTransactions =
-        new Deferred<>(
-            () ->
-                project.mentions(
-                    "TRANSACTIONAL_ID_CONFIG",
-                    "ransactionalId",
-                    "TransactionIdPrefix",
-                    "KafkaTransactionManager",
-                    "executeInTransaction"));
+        new Deferred<>(() ->
+            project.mentions(
+                "TRANSACTIONAL_ID_CONFIG",
+                "ransactionalId",
+                "TransactionIdPrefix",
+                "KafkaTransactionManager",
+                "executeInTransaction"));
   }
 
   /**
@@ -92,9 +91,8 @@ final class TraitForecast {
       if (code.expression() instanceof Expression.Call
           || code.expression() instanceof Expression.MethodReference) {
         List<MethodSymbol> found = code.callees().found();
-        found.forEach(
-            callee ->
-                callees.addAll(overrides.computeIfAbsent(callee, TraitForecast::withOverrides)));
+        found.forEach(callee ->
+            callees.addAll(overrides.computeIfAbsent(callee, TraitForecast::withOverrides)));
         if (found.isEmpty() && code.expression() instanceof Expression.Call call) {
           suspicious |=
               mayGiveTrait(

@@ -124,11 +124,10 @@ public record HazardGrounds(List<DeliveryHazard> all) {
               .formatted(
                   lookup.result() == ManagerLookup.Result.MISSING ? "missing" : "ambiguous"));
     } else if (lookup.seeker() == ManagerLookup.Seeker.REPOSITORIES
-        && code.has(
-            event ->
-                Accesses.effectOf(event)
-                    .filter(effect -> effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
-                    .isPresent())) {
+        && code.has(event ->
+            Accesses.effectOf(event)
+                .filter(effect -> effect.kind().domain() == FailureDomain.RELATIONAL_DATABASE)
+                .isPresent())) {
       return neverWorks(
           site,
           lookup.result() == ManagerLookup.Result.MISSING

@@ -21,13 +21,12 @@ public record RefutedChecks(Search search) {
         .flatMap(known -> known.evidence().stream())
         .filter(guard -> isCheck(guard) && passed.contains(guard.site()))
         .filter(guard -> !effect.site().contains(guard.site()))
-        .map(
-            guard ->
-                new IdempotencyEvidence(
-                    guard.site(),
-                    "'%s' does not stop a retry".formatted(search.nameAt(guard.site())),
-                    false,
-                    Kind.REFUTED_CHECK))
+        .map(guard ->
+            new IdempotencyEvidence(
+                guard.site(),
+                "'%s' does not stop a retry".formatted(search.nameAt(guard.site())),
+                false,
+                Kind.REFUTED_CHECK))
         .toList();
   }
 

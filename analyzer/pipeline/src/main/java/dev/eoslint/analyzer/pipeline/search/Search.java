@@ -50,10 +50,8 @@ public final class Search {
     /** Code that consumes nothing has no record to lose, so only its sends are judged. */
     private boolean isSender() {
       return container()
-          .filter(
-              it ->
-                  it.commit() == Container.Commit.CALLER
-                      || it.commit() == Container.Commit.SCHEDULE)
+          .filter(it ->
+              it.commit() == Container.Commit.CALLER || it.commit() == Container.Commit.SCHEDULE)
           .isPresent();
     }
 
@@ -64,26 +62,24 @@ public final class Search {
     /** Only the pipeline's own program knows when offsets are committed and records redelivered. */
     public Stream<Violation> violations() {
       return result.violations().stream()
-          .filter(
-              each ->
-                  isPipeline() || (each.cause().loses() && !OF_REDELIVERY.contains(each.cause())))
+          .filter(each ->
+              isPipeline() || (each.cause().loses() && !OF_REDELIVERY.contains(each.cause())))
           .filter(each -> !isSender() || !(each.step().action() instanceof Step.Unseen))
           .filter(each -> !described.checkpoints() || each.cause() != Violation.Cause.BUFFERED)
           .filter(each -> !described.completesLater() || each.cause() != Violation.Cause.HAND_OFF)
           .filter(each -> !confirmsInCallback || each.cause() != Violation.Cause.UNCONFIRMED_SEND)
-          .map(
-              each ->
-                  blind.isEmpty()
-                      ? each
-                      : new Violation(
-                          each.cause(),
-                          each.step(),
-                          each.site(),
-                          each.other(),
-                          blind,
-                          each.counterexample(),
-                          each.checkedCommit(),
-                          each.ofFaults()));
+          .map(each ->
+              blind.isEmpty()
+                  ? each
+                  : new Violation(
+                      each.cause(),
+                      each.step(),
+                      each.site(),
+                      each.other(),
+                      blind,
+                      each.counterexample(),
+                      each.checkedCommit(),
+                      each.ofFaults()));
     }
   }
 
@@ -93,21 +89,19 @@ public final class Search {
     this.hazards = hazards;
     this.fits = programs.size() == prepared.plans().size();
     Optional<Site> blind =
-        code.events(
-                event ->
-                    event.what() instanceof Event.Unseen unseen
-                        && unseen.risk() == Event.Risk.HOLDS_CLIENT)
+        code.events(event ->
+                event.what() instanceof Event.Unseen unseen
+                    && unseen.risk() == Event.Risk.HOLDS_CLIENT)
             .map(Event::site)
             .findFirst();
     this.parts =
         IntStream.range(0, programs.size())
-            .mapToObj(
-                index ->
-                    new Part(
-                        programs.get(index),
-                        results.get(index),
-                        blind,
-                        confirmsInCallback(code, programs.get(index))))
+            .mapToObj(index ->
+                new Part(
+                    programs.get(index),
+                    results.get(index),
+                    blind,
+                    confirmsInCallback(code, programs.get(index))))
             .toList();
   }
 
@@ -137,13 +131,11 @@ public final class Search {
             .filter(it -> it.commit() == Container.Commit.CALLER)
             .isPresent()
         && code.events(Event::isSend)
-            .anyMatch(
-                send ->
-                    code.has(
-                        write ->
-                            write.is(Operation.Basic.DATABASE_WRITE)
-                                && write.order() > send.order()
-                                && write.frame().detachments() > send.frame().detachments()));
+            .anyMatch(send ->
+                code.has(write ->
+                    write.is(Operation.Basic.DATABASE_WRITE)
+                        && write.order() > send.order()
+                        && write.frame().detachments() > send.frame().detachments()));
   }
 
   public List<Part> parts() {
@@ -177,10 +169,9 @@ public final class Search {
   public Optional<Site> guardOf(Event effect) {
     boolean holds =
         violationsOf(effect)
-            .allMatch(
-                each ->
-                    each.cause().loses()
-                        || (each.cause() == Violation.Cause.MARKED_LATE && each.doubt().isEmpty()));
+            .allMatch(each ->
+                each.cause().loses()
+                    || (each.cause() == Violation.Cause.MARKED_LATE && each.doubt().isEmpty()));
     return pipeline()
         .filter(part -> holds && part.result().complete() && part.result().doubts().isEmpty())
         .stream()
@@ -213,11 +204,10 @@ public final class Search {
   public boolean failsOnUniqueKey(Violation violation) {
     return violation.cause() == Violation.Cause.RETRY_THROWS
         && reachedAt(violation.site())
-            .anyMatch(
-                step ->
-                    step.action() instanceof Step.Access access
-                        && access.write() != null
-                        && access.write().change() == Step.Change.INSERT_UNIQUE)
+            .anyMatch(step ->
+                step.action() instanceof Step.Access access
+                    && access.write() != null
+                    && access.write().change() == Step.Change.INSERT_UNIQUE)
         && code.effectAt(violation.site())
             .filter(insert -> WriteJudge.runsAgain(insert.site(), insert.evidence()))
             .isPresent();
@@ -233,12 +223,10 @@ public final class Search {
    */
   public Optional<Step> consumerCommitOutsideLoop(Violation violation) {
     return reachedAt(violation.site())
-        .filter(
-            step ->
-                step.action() == Step.Client.COMMIT || step.action() == Step.Client.COMMIT_ASYNC)
-        .filter(
-            step ->
-                violation.cause().loses() && !code.has(event -> event.site().equals(step.site())))
+        .filter(step ->
+            step.action() == Step.Client.COMMIT || step.action() == Step.Client.COMMIT_ASYNC)
+        .filter(step ->
+            violation.cause().loses() && !code.has(event -> event.site().equals(step.site())))
         .findFirst();
   }
 
@@ -248,11 +236,10 @@ public final class Search {
   public boolean removesAt(Site site) {
     return !code.trace().recording().visits(site, "remove").isEmpty()
         || reachedAt(site)
-            .anyMatch(
-                step ->
-                    step.action() instanceof Step.Access access
-                        && access.write() != null
-                        && access.write().change() == Step.Change.DELETE);
+            .anyMatch(step ->
+                step.action() instanceof Step.Access access
+                    && access.write() != null
+                    && access.write().change() == Step.Change.DELETE);
   }
 
   private boolean isSeek(Site site) {
@@ -306,22 +293,18 @@ public final class Search {
             .filter(part -> part.result().guards().containsKey(violation.step()))
             .isPresent()
         && code.events(event -> isAt(violation.step(), event))
-            .anyMatch(
-                event ->
-                    Accesses.effectOf(event)
-                        .filter(
-                            effect ->
-                                access.relational()
-                                    || (event.frame().detachments() == 0
-                                        && passesLookups(violation, effect)))
-                        .filter(
-                            effect ->
-                                (!effect.isUnguarded()
-                                        || guardOf(event).filter(this::isSeek).isPresent())
-                                    && effect.guardsElsewhere().isEmpty()
-                                    && effect.basis() != Effect.Basis.UNKNOWN_GUARD
-                                    && effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT)
-                        .isPresent());
+            .anyMatch(event ->
+                Accesses.effectOf(event)
+                    .filter(effect ->
+                        access.relational()
+                            || (event.frame().detachments() == 0
+                                && passesLookups(violation, effect)))
+                    .filter(effect ->
+                        (!effect.isUnguarded() || guardOf(event).filter(this::isSeek).isPresent())
+                            && effect.guardsElsewhere().isEmpty()
+                            && effect.basis() != Effect.Basis.UNKNOWN_GUARD
+                            && effect.repetition() == Effect.Repetition.ADDS_ANOTHER_EFFECT)
+                    .isPresent());
   }
 
   /**
@@ -332,14 +315,12 @@ public final class Search {
     return violation.cause() == Violation.Cause.REDELIVERED
         && effect.evidence().stream()
             .filter(IdempotencyEvidence::accepted)
-            .allMatch(
-                guard ->
-                    reachedAt(guard.site())
-                        .anyMatch(
-                            step ->
-                                step.action() instanceof Step.Access lookup
-                                    && lookup.check() != null
-                                    && !lookup.check().claims()
-                                    && lookup.check().hasNamedStore()));
+            .allMatch(guard ->
+                reachedAt(guard.site())
+                    .anyMatch(step ->
+                        step.action() instanceof Step.Access lookup
+                            && lookup.check() != null
+                            && !lookup.check().claims()
+                            && lookup.check().hasNamedStore()));
   }
 }

@@ -64,12 +64,11 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
   public Grounds ofWhole() {
     Stream<Grounds> ofSteps =
         search.parts().stream()
-            .flatMap(
-                part ->
-                    part.violations()
-                        .filter(each -> each.cause().loses() && losesWholeRecord(each.step(), part))
-                        .filter(oncePerCause())
-                        .map(this::grounds));
+            .flatMap(part ->
+                part.violations()
+                    .filter(each -> each.cause().loses() && losesWholeRecord(each.step(), part))
+                    .filter(oncePerCause())
+                    .map(this::grounds));
     Stream<Grounds> doubts =
         search.parts().stream()
             .flatMap(part -> part.result().doubts().entrySet().stream())
@@ -78,47 +77,42 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
     Stream<Grounds> malformed =
         search.parts().stream()
             .flatMap(part -> part.result().skipsMalformed().stream())
-            .map(
-                handler ->
-                    Grounds.assumed(handler, "A record that cannot be parsed may be skipped."));
+            .map(handler ->
+                Grounds.assumed(handler, "A record that cannot be parsed may be skipped."));
     Stream<Grounds> callbacks =
         search.parts().stream()
             .filter(Search.Part::confirmsInCallback)
-            .map(
-                part ->
-                    Grounds.assumed(
-                        code.flow().entry(),
-                        "A send is made again unless its callback has stored that it succeeded."));
+            .map(part ->
+                Grounds.assumed(
+                    code.flow().entry(),
+                    "A send is made again unless its callback has stored that it succeeded."));
     Stream<Grounds> checkpoints =
         search.parts().stream()
             .filter(part -> part.described().checkpoints())
             .flatMap(part -> part.result().violations().stream())
             .filter(each -> each.cause() == Violation.Cause.BUFFERED)
-            .map(
-                each ->
-                    Grounds.assumed(
-                        each.site(), "Each checkpoint writes this buffer or stores it in state."));
+            .map(each ->
+                Grounds.assumed(
+                    each.site(), "Each checkpoint writes this buffer or stores it in state."));
     Stream<Grounds> results =
         search.parts().stream()
             .filter(part -> part.described().completesLater())
-            .map(
-                part ->
-                    Grounds.assumed(
-                        code.flow().entry(),
-                        "An asynchronous function completes its ResultFuture only after its work is done."));
+            .map(part ->
+                Grounds.assumed(
+                    code.flow().entry(),
+                    "An asynchronous function completes its ResultFuture only after its work is done."));
     Stream<Grounds> stores =
         search.parts().stream().map(part -> StateStores.ofReplay(part.result().reached()));
     Stream<Grounds> bounds =
         Stream.of(search.isComplete())
             .filter(complete -> !complete)
-            .map(
-                incomplete ->
-                    Grounds.open(
-                        Grounds.GapKind.ANALYSIS_LIMIT,
-                        Doubt.LOSS_AND_DUPLICATE,
-                        code.flow().entry(),
-                        "This pipeline has more paths than eoslint tries, so some failures were not checked.",
-                        "Review its failure paths yourself."));
+            .map(incomplete ->
+                Grounds.open(
+                    Grounds.GapKind.ANALYSIS_LIMIT,
+                    Doubt.LOSS_AND_DUPLICATE,
+                    code.flow().entry(),
+                    "This pipeline has more paths than eoslint tries, so some failures were not checked.",
+                    "Review its failure paths yourself."));
     return Grounds.all(
         Stream.of(
                 ofSteps,
@@ -211,39 +205,34 @@ public record SearchGrounds(FlowCode code, Search search, HazardGrounds hazards)
     }
     boolean loses = violation.cause().loses();
     String text =
-        code.events(
-                event ->
-                    violation.cause() == Violation.Cause.REDELIVERED
-                        && search.isAt(violation.step(), event))
+        code.events(event ->
+                violation.cause() == Violation.Cause.REDELIVERED
+                    && search.isAt(violation.step(), event))
             .flatMap(event -> Accesses.effectOf(event).stream())
             .filter(Effect::isUnguarded)
             .findFirst()
-            .map(
-                effect ->
-                    "'%s' has no idempotency key: %s.".formatted(effect.call(), effect.reason()))
-            .orElseGet(
-                () ->
-                    code.onlyProduces()
-                        ? CauseTexts.describeForSender(violation)
-                        : CauseTexts.describe(violation));
+            .map(effect ->
+                "'%s' has no idempotency key: %s.".formatted(effect.call(), effect.reason()))
+            .orElseGet(() ->
+                code.onlyProduces()
+                    ? CauseTexts.describeForSender(violation)
+                    : CauseTexts.describe(violation));
     return violation
         .doubt()
-        .map(
-            condition ->
-                SecondaryGaps.ofCondition(
-                    loses ? Doubt.LOSS : Doubt.DUPLICATE,
-                    condition,
-                    "A write or send may be %s, depending on what this code does at run time: %s"
-                        .formatted(loses ? "lost" : "repeated", Words.decapitalized(text))))
-        .orElseGet(
-            () ->
-                Grounds.broken(
-                    loses && violation.cause() != Violation.Cause.HANDLED_IN_TRANSACTION
-                        ? Harm.LOSS
-                        : Harm.DUPLICATE,
-                    site,
-                    text,
-                    violation.counterexample()));
+        .map(condition ->
+            SecondaryGaps.ofCondition(
+                loses ? Doubt.LOSS : Doubt.DUPLICATE,
+                condition,
+                "A write or send may be %s, depending on what this code does at run time: %s"
+                    .formatted(loses ? "lost" : "repeated", Words.decapitalized(text))))
+        .orElseGet(() ->
+            Grounds.broken(
+                loses && violation.cause() != Violation.Cause.HANDLED_IN_TRANSACTION
+                    ? Harm.LOSS
+                    : Harm.DUPLICATE,
+                site,
+                text,
+                violation.counterexample()));
   }
 
   private Grounds ofInvertedCheck(Violation violation) {

@@ -221,15 +221,14 @@ final class Buffers {
   private static boolean empties(MethodSymbol method, FieldReads buffer) {
     return method
         .find(Expression.class)
-        .flatMap(
-            each ->
-                each instanceof Expression.Call call && removes(call.name())
-                    ? call.scope().stream()
-                    : each instanceof Expression.Assignment store
-                            && !method.declaration().isConstructor()
-                            && !LazyGetters.isFirstValue(store, method.owner())
-                        ? Stream.of(store.target())
-                        : Stream.empty())
+        .flatMap(each ->
+            each instanceof Expression.Call call && removes(call.name())
+                ? call.scope().stream()
+                : each instanceof Expression.Assignment store
+                        && !method.declaration().isConstructor()
+                        && !LazyGetters.isFirstValue(store, method.owner())
+                    ? Stream.of(store.target())
+                    : Stream.empty())
         .anyMatch(
             target -> buffer.include(method.part(FixedSuppliers.askedBy(target).orElse(target))));
   }

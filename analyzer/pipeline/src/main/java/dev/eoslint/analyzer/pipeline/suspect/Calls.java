@@ -65,14 +65,9 @@ final class Calls {
     List<Operand> results = new ArrayList<>();
     Runnable walk =
         () ->
-            targets.forEach(
-                target ->
-                    results.add(
-                        enter(
-                            target,
-                            Targets.choiceOf(target, targets, call, visits),
-                            call,
-                            visits)));
+            targets.forEach(target ->
+                results.add(
+                    enter(target, Targets.choiceOf(target, targets, call, visits), call, visits)));
     if (targets.size() > 1 && visits.stream().allMatch(visit -> visit.entered().isEmpty())) {
       pass.remotely(walk);
     } else {
@@ -131,11 +126,9 @@ final class Calls {
     return visits.isEmpty()
         ? call.receiver().isPresent() && target.declaration().hasAnnotation("Async")
         : visits.stream()
-            .anyMatch(
-                visit ->
-                    visit.entered().stream()
-                        .anyMatch(
-                            code -> code.frame().detachments() > visit.frame().detachments()));
+            .anyMatch(visit ->
+                visit.entered().stream()
+                    .anyMatch(code -> code.frame().detachments() > visit.frame().detachments()));
   }
 
   /** Adds code that has run in place to its caller, which now answers for what it returns. */
@@ -224,13 +217,12 @@ final class Calls {
     Optional<JavaType> type =
         call.target()
             .type()
-            .or(
-                () ->
-                    visits.stream()
-                        .map(Visit::type)
-                        .filter(name -> name.contains(".") && !name.contains(" "))
-                        .findFirst()
-                        .map(JavaType::library));
+            .or(() ->
+                visits.stream()
+                    .map(Visit::type)
+                    .filter(name -> name.contains(".") && !name.contains(" "))
+                    .findFirst()
+                    .map(JavaType::library));
     return new OutwardCall(
         type,
         call.origin().filter(any -> type.isEmpty()),
@@ -334,10 +326,9 @@ final class Calls {
         argument.exempt(Exemption.RESULT_KEPT);
       }
       if (argument.functions().stream()
-              .anyMatch(
-                  it ->
-                      !VariableUses.listensApart(
-                          call.method(), new TypedExpression(it.code(), it.scope().type())))
+              .anyMatch(it ->
+                  !VariableUses.listensApart(
+                      call.method(), new TypedExpression(it.code(), it.scope().type())))
           || isAnonymous(argument)) {
         Summary function = run(argument, given, call);
         function.marked.forEach(any -> call.marks().accept(Call.RECEIVER));

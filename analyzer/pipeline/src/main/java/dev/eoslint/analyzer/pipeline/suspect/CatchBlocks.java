@@ -100,13 +100,12 @@ final class CatchBlocks {
 
   static boolean catches(List<JavaType> types, Escape failure, Scope scope) {
     return types.stream()
-        .anyMatch(
-            type ->
-                Failures.isAny(type.simpleName())
-                    || failure
-                        .wrapper()
-                        .map(wrapper -> isA(wrapper, type))
-                        .orElseGet(() -> canThrow(failure.work(), type.name(), scope)));
+        .anyMatch(type ->
+            Failures.isAny(type.simpleName())
+                || failure
+                    .wrapper()
+                    .map(wrapper -> isA(wrapper, type))
+                    .orElseGet(() -> canThrow(failure.work(), type.name(), scope)));
   }
 
   private static boolean canThrow(Work work, String caught, Scope scope) {
@@ -248,12 +247,11 @@ final class CatchBlocks {
    */
   private static boolean setsFlag(Statement.Block block) {
     return block.statements().stream()
-        .anyMatch(
-            each ->
-                each instanceof Statement.ExpressionStatement only
-                    && only.expression() instanceof Expression.Assignment assignment
-                    && assignment.value() instanceof Expression.Literal literal
-                    && literal.kind() == Expression.LiteralKind.BOOLEAN);
+        .anyMatch(each ->
+            each instanceof Statement.ExpressionStatement only
+                && only.expression() instanceof Expression.Assignment assignment
+                && assignment.value() instanceof Expression.Literal literal
+                && literal.kind() == Expression.LiteralKind.BOOLEAN);
   }
 
   /**
@@ -263,25 +261,22 @@ final class CatchBlocks {
   private static boolean decidesEnd(Statement.Block block, Statement.Loop loop, TypeSymbol in) {
     return loop.condition().stream()
         .flatMap(test -> Syntax.partsOf(test).stream())
-        .flatMap(
-            part ->
-                part instanceof Expression.Unary not
-                    ? StepBack.toValues(new TypedExpression(not.operand(), in)).stream()
-                    : Stream.empty())
-        .anyMatch(
-            value ->
-                value.expression() instanceof Expression.Literal flag
-                    && block.site().contains(flag.site()));
+        .flatMap(part ->
+            part instanceof Expression.Unary not
+                ? StepBack.toValues(new TypedExpression(not.operand(), in)).stream()
+                : Stream.empty())
+        .anyMatch(value ->
+            value.expression() instanceof Expression.Literal flag
+                && block.site().contains(flag.site()));
   }
 
   private static boolean changesResult(Statement.Try attempt, Statement.Catch handler) {
     return Stream.of(attempt.body(), handler.body())
         .flatMap(block -> TreeWalk.find(Statement.class, block))
-        .anyMatch(
-            each ->
-                (each instanceof Statement.Return exit && exit.value().isPresent())
-                    || (each instanceof Statement.ExpressionStatement only
-                        && only.expression() instanceof Expression.Assignment));
+        .anyMatch(each ->
+            (each instanceof Statement.Return exit && exit.value().isPresent())
+                || (each instanceof Statement.ExpressionStatement only
+                    && only.expression() instanceof Expression.Assignment));
   }
 
   private static boolean jumps(Statement code) {

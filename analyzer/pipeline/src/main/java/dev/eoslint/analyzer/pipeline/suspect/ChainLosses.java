@@ -67,9 +67,8 @@ public final class ChainLosses {
         .filter(it -> !chain.awaitsWork() || !it.step().is(Operation.Basic.OTHER_EFFECT))
         .filter(it -> chain.acknowledgments().isEmpty() || isOvertaken(it.fork()))
         .findFirst()
-        .map(
-            it ->
-                EvidentHarms.handedOff(/* site= */ it.fork(), /* work= */ it.step().site(), words));
+        .map(it ->
+            EvidentHarms.handedOff(/* site= */ it.fork(), /* work= */ it.step().site(), words));
   }
 
   private boolean isOvertaken(Site fork) {
@@ -111,10 +110,9 @@ public final class ChainLosses {
 
   private Optional<ProvenHarm> swallowedByOperator() {
     return unhandled()
-        .flatMap(
-            step ->
-                handlersOf(step, Handler.Kind.SWALLOWS)
-                    .map(handler -> skipped(handler.function(), step, handler.explanation())))
+        .flatMap(step ->
+            handlersOf(step, Handler.Kind.SWALLOWS)
+                .map(handler -> skipped(handler.function(), step, handler.explanation())))
         .findFirst();
   }
 

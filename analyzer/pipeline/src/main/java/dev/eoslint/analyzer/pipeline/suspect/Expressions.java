@@ -222,11 +222,10 @@ final class Expressions {
     Optional<JavaType> element =
         container
             .type()
-            .flatMap(
-                type ->
-                    type.arrayDepth() > 0
-                        ? type.elementType()
-                        : type.arguments().stream().reduce((key, value) -> value));
+            .flatMap(type ->
+                type.arrayDepth() > 0
+                    ? type.elementType()
+                    : type.arguments().stream().reduce((key, value) -> value));
     return Operand.from(List.of(container))
         .typed(element)
         .inside(container, List.of())

@@ -57,12 +57,11 @@ final class FlowCalls implements KnownCalls {
     this.defaults = defaults;
     for (Event event : trace.events()) {
       meaningOf(event)
-          .ifPresent(
-              meaning ->
-                  observed.merge(
-                      event.site(),
-                      meaning,
-                      (first, next) -> first.role() == Role.READ ? next : first));
+          .ifPresent(meaning ->
+              observed.merge(
+                  event.site(),
+                  meaning,
+                  (first, next) -> first.role() == Role.READ ? next : first));
     }
   }
 
@@ -102,13 +101,10 @@ final class FlowCalls implements KnownCalls {
             && !type.startsWith("reactor.")
             && !type.contains("Reactive")
             && !trace.meanings().isManaged(event.site())
-            && code.filter(
-                    flow ->
-                        flow.isStated(event.site())
-                            || flow.has(
-                                wait ->
-                                    wait.is(Operation.Basic.WAIT)
-                                        && wait.site().equals(event.site())))
+            && code.filter(flow ->
+                    flow.isStated(event.site())
+                        || flow.has(wait ->
+                            wait.is(Operation.Basic.WAIT) && wait.site().equals(event.site())))
                 .isEmpty();
     return new Meaning(
         future ? Role.SEND : Role.WORK, name, "It sends a record to Kafka.", OF_SEND, true);
@@ -140,9 +136,8 @@ final class FlowCalls implements KnownCalls {
             .filter(IdempotencyEvidence::accepted)
             .map(IdempotencyEvidence::description)
             .findFirst()
-            .map(
-                guard ->
-                    "It is %s with a precaution against duplicates: %s.".formatted(phrase, guard))
+            .map(guard ->
+                "It is %s with a precaution against duplicates: %s.".formatted(phrase, guard))
             .orElseGet(() -> "It is %s, and %s.".formatted(phrase, effect.reason()));
     return new Meaning(
         Role.WORK,

@@ -128,20 +128,18 @@ final class Futures {
   Operand asFuture(Operand value, Site source) {
     List<SuspectCandidate> started =
         value.chain().stream()
-            .filter(
-                work ->
-                    value.unfinished().isEmpty()
-                        && source.contains(work.site())
-                        && pass.known.observed(work.site()).isEmpty())
-            .map(
-                work ->
-                    pass.add(
-                        new SuspectCandidate(
-                            Suspect.Kind.DROPPED_RESULT,
-                            work.site(),
-                            work.meaning().name(),
-                            work.path(),
-                            List.of(work))))
+            .filter(work ->
+                value.unfinished().isEmpty()
+                    && source.contains(work.site())
+                    && pass.known.observed(work.site()).isEmpty())
+            .map(work ->
+                pass.add(
+                    new SuspectCandidate(
+                        Suspect.Kind.DROPPED_RESULT,
+                        work.site(),
+                        work.meaning().name(),
+                        work.path(),
+                        List.of(work))))
             .toList();
     return value.awaiting(started, List.of());
   }
@@ -256,10 +254,9 @@ final class Futures {
     List<Work> open = chain.chain().stream().filter(work -> !summary.hasHandled(work)).toList();
     List<Work> caught =
         open.stream()
-            .filter(
-                work ->
-                    CatchBlocks.catches(
-                        types, new Summary.Escape(work, Optional.empty()), call.scope()))
+            .filter(work ->
+                CatchBlocks.catches(
+                    types, new Summary.Escape(work, Optional.empty()), call.scope()))
             .toList();
     SuspectCandidate candidate =
         pass.add(call.candidate(Suspect.Kind.HANDLER, call.method(), caught));

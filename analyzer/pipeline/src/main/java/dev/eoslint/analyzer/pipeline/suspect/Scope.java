@@ -53,9 +53,8 @@ record Scope(
    */
   Scope ofHandler() {
     Map<String, Operand> captured = new HashMap<>();
-    locals.forEach(
-        (name, value) ->
-            captured.put(name, value.with(Operand.Trait.CAPTURED).without(Operand.Trait.OUTCOME)));
+    locals.forEach((name, value) ->
+        captured.put(name, value.with(Operand.Trait.CAPTURED).without(Operand.Trait.OUTCOME)));
     return new Scope(type, self, captured, path, new Summary(), answers);
   }
 
@@ -117,12 +116,11 @@ record Scope(
         .flatMap(JavaType::symbol)
         .flatMap(new TypedExpression(select, type)::fieldIn)
         .map(field -> field(owner, field))
-        .or(
-            () ->
-                select
-                    .dottedName()
-                    .filter(any -> owner.is(Operand.Trait.CLASS) || owner.equals(Operand.UNKNOWN))
-                    .flatMap(this::className))
+        .or(() ->
+            select
+                .dottedName()
+                .filter(any -> owner.is(Operand.Trait.CLASS) || owner.equals(Operand.UNKNOWN))
+                .flatMap(this::className))
         .orElseGet(() -> Operand.from(List.of(owner)));
   }
 

@@ -62,11 +62,8 @@ public final class ShareLoops {
       }
     }
     return pass.candidates().stream()
-        .filter(
-            candidate ->
-                candidate.exemption().isEmpty()
-                    && !candidate.isRemote()
-                    && !candidate.work().isEmpty())
+        .filter(candidate ->
+            candidate.exemption().isEmpty() && !candidate.isRemote() && !candidate.work().isEmpty())
         .flatMap(ShareLoops::hazardOf);
   }
 

@@ -63,14 +63,13 @@ final class ShareRejections {
 
   private static boolean alwaysGivesUp(Statement.Catch handler) {
     return handler.body().statements().stream()
-        .anyMatch(
-            statement ->
-                statement instanceof Statement.ExpressionStatement step
-                    && step.expression() instanceof Expression.Call call
-                    && call.name().equals("acknowledge")
-                    && (call.arguments().size() == 1
-                        || call.arguments().stream()
-                            .map(ConstantNames::of)
-                            .anyMatch(FINAL_ANSWERS::contains)));
+        .anyMatch(statement ->
+            statement instanceof Statement.ExpressionStatement step
+                && step.expression() instanceof Expression.Call call
+                && call.name().equals("acknowledge")
+                && (call.arguments().size() == 1
+                    || call.arguments().stream()
+                        .map(ConstantNames::of)
+                        .anyMatch(FINAL_ANSWERS::contains)));
   }
 }

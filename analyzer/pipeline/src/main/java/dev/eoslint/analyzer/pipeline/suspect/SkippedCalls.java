@@ -53,9 +53,8 @@ public final class SkippedCalls implements KnownCalls {
           .filter(candidate -> candidate.kind() == Suspect.Kind.CALL)
           .flatMap(candidate -> candidate.work().stream())
           .filter(call -> call.meaning().role() != Role.READ)
-          .forEach(
-              call ->
-                  work.put(call.site(), new DeadBranch.Call(call.site(), call.meaning().name())));
+          .forEach(call ->
+              work.put(call.site(), new DeadBranch.Call(call.site(), call.meaning().name())));
     }
   }
 
@@ -67,12 +66,11 @@ public final class SkippedCalls implements KnownCalls {
       Site caller = open.pop();
       calleesByFile
           .getOrDefault(caller.file(), Map.of())
-          .forEach(
-              (call, methods) -> {
-                if (caller.contains(call)) {
-                  methods.stream().filter(reached::add).forEach(open::add);
-                }
-              });
+          .forEach((call, methods) -> {
+            if (caller.contains(call)) {
+              methods.stream().filter(reached::add).forEach(open::add);
+            }
+          });
     }
     Map<String, Set<Site>> reachedByFile =
         reached.stream().collect(Collectors.groupingBy(Site::file, Collectors.toSet()));

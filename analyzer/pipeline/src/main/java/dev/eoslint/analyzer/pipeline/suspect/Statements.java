@@ -61,11 +61,9 @@ final class Statements {
             variable
                 .initialiser()
                 .map(Expression::site)
-                .filter(
-                    call ->
-                        Set.of("ListenableFuture", "ApiFuture")
-                                .contains(variable.type().simpleName())
-                            && value.chain().stream().allMatch(work -> work.site().equals(call)));
+                .filter(call ->
+                    Set.of("ListenableFuture", "ApiFuture").contains(variable.type().simpleName())
+                        && value.chain().stream().allMatch(work -> work.site().equals(call)));
         scope.declare(
             variable, future.map(call -> pass.calls.futures.asFuture(value, call)).orElse(value));
       }

@@ -237,15 +237,14 @@ public final class SuspectPass {
     // The callee gets the data and the functions, while the caller answers for its own futures.
     List<Operand> given =
         arguments.stream()
-            .map(
-                each ->
-                    new Operand(
-                        each.type(),
-                        traitsOf(each),
-                        each.holders(),
-                        each.functions(),
-                        List.of(),
-                        List.of()))
+            .map(each ->
+                new Operand(
+                    each.type(),
+                    traitsOf(each),
+                    each.holders(),
+                    each.functions(),
+                    List.of(),
+                    List.of()))
             .toList();
     Scope scope =
         new Scope(

@@ -34,10 +34,8 @@ public final class Suspects {
         SuspectPass pass = new SuspectPass(calls, !code.onlyProduces());
         walk(plan, pass);
         pass.candidates().stream()
-            .filter(
-                candidate ->
-                    !code.onlyProduces()
-                        || (isOfSend(candidate) && !isOfOtherFlow(candidate, code)))
+            .filter(candidate ->
+                !code.onlyProduces() || (isOfSend(candidate) && !isOfOtherFlow(candidate, code)))
             .forEach(candidate -> found.add(new Found(candidate, plan)));
         pass.walked().forEach(code.flow()::walked);
       }

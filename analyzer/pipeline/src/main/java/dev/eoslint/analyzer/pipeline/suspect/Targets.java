@@ -92,13 +92,11 @@ final class Targets {
     return own.stream()
         .filter(type -> !object.is(Trait.CLASS))
         .flatMap(type -> type.lineage().stream())
-        .flatMap(
-            type ->
-                type.declaredMethods(
-                    method ->
-                        type.declaration().name().isEmpty()
-                            || OF_CALLBACKS.contains(method.name())
-                            || hook.equals(Optional.of(method.name()))))
+        .flatMap(type ->
+            type.declaredMethods(method ->
+                type.declaration().name().isEmpty()
+                    || OF_CALLBACKS.contains(method.name())
+                    || hook.equals(Optional.of(method.name()))))
         .filter(method -> method.declaration().body().isPresent())
         .toList();
   }

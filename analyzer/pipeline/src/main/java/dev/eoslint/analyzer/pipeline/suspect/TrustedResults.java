@@ -56,14 +56,13 @@ public final class TrustedResults {
   /** Returns the hazard of a send whose result is used. */
   public static Optional<DeliveryHazard> of(BufferingSend send) {
     return useOf(send.site(), send.frame())
-        .map(
-            use ->
-                new DeliveryHazard.BufferedSend(
-                    send.site(),
-                    send.topic(),
-                    use.decides() ? Optional.of(use.site()) : Optional.empty(),
-                    send.frame().path(),
-                    send.explanation()));
+        .map(use ->
+            new DeliveryHazard.BufferedSend(
+                send.site(),
+                send.topic(),
+                use.decides() ? Optional.of(use.site()) : Optional.empty(),
+                send.frame().path(),
+                send.explanation()));
   }
 
   /**
@@ -133,20 +132,18 @@ public final class TrustedResults {
 
   private boolean isLogged(Expression expression) {
     return statements.stream()
-        .filter(
-            each ->
-                each instanceof Statement.ExpressionStatement
-                    || each instanceof Statement.LocalVariables)
+        .filter(each ->
+            each instanceof Statement.ExpressionStatement
+                || each instanceof Statement.LocalVariables)
         .anyMatch(
             each -> each.site().contains(expression.site()) && InertCode.is(each, method.owner()));
   }
 
   private Optional<Site> returned() {
     return statements.stream()
-        .filter(
-            each ->
-                each instanceof Statement.Return exit
-                    && exit.value().filter(this::isResult).isPresent())
+        .filter(each ->
+            each instanceof Statement.Return exit
+                && exit.value().filter(this::isResult).isPresent())
         .map(Statement::site)
         .findFirst();
   }

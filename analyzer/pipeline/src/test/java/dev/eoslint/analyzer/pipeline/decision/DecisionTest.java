@@ -42,11 +42,11 @@ final class DecisionTest {
       delimiter = '|',
       textBlock =
           """
-      ack.acknowledge(); store(order);                                        | EARLY_COMMIT
-      pool.execute(() -> store(order)); ack.acknowledge();                    | HAND_OFF
-      producer.send(new ProducerRecord<>("out", order)); ack.acknowledge();   | UNCONFIRMED_SEND
-      try { store(order); } finally { ack.acknowledge(); }                    | SWALLOWED
-      """)
+          ack.acknowledge(); store(order);                                        | EARLY_COMMIT
+          pool.execute(() -> store(order)); ack.acknowledge();                    | HAND_OFF
+          producer.send(new ProducerRecord<>("out", order)); ack.acknowledge();   | UNCONFIRMED_SEND
+          try { store(order); } finally { ack.acknowledge(); }                    | SWALLOWED
+          """)
   void eachLossOfAListenerIsOneHarm(String body, ProvenHarm.Kind kind) {
     Sample sample =
         listener(body + " // here").replacing("String order)", "String order, Acknowledgment ack)");
@@ -62,10 +62,10 @@ final class DecisionTest {
     Sample sample =
         listener(
             """
-        try { store(order); rest.put("http://shop", order); }
-        catch (org.springframework.dao.DataAccessException e) {} // here
-        catch (Exception e) {} // here
-        """);
+            try { store(order); rest.put("http://shop", order); }
+            catch (org.springframework.dao.DataAccessException e) {} // here
+            catch (Exception e) {} // here
+            """);
 
     assertThat(sample.suspects(folder))
         .extracting(Suspect::outcome)
@@ -77,9 +77,9 @@ final class DecisionTest {
     Sample sample =
         loop(
             """
-        producer.send(new ProducerRecord<>("out", order), (sent, e) -> { if (e != null) System.exit(1); }); // here
-        producer.flush();
-        """);
+            producer.send(new ProducerRecord<>("out", order), (sent, e) -> { if (e != null) System.exit(1); }); // here
+            producer.flush();
+            """);
 
     assertThat(sample.suspects(folder))
         .extracting(Suspect::outcome)
@@ -102,19 +102,19 @@ final class DecisionTest {
     Sample sample =
         new Sample(
             """
-      public void direct() {
-        read(new KafkaConsumer<>(Map.of("group.id", "a")), order -> store(order));
-      }
-      public void pooled() {
-        read(new KafkaConsumer<>(Map.of("group.id", "b")), order -> pool.execute(() -> store(order))); // here
-      }
-      private void read(KafkaConsumer<String, String> consumer, java.util.function.Consumer<String> work) {
-        consumer.subscribe(List.of("orders"));
-        while (true) {
-          for (var record : consumer.poll(Duration.ofSeconds(1))) work.accept(record.value());
-        }
-      }
-      """);
+            public void direct() {
+              read(new KafkaConsumer<>(Map.of("group.id", "a")), order -> store(order));
+            }
+            public void pooled() {
+              read(new KafkaConsumer<>(Map.of("group.id", "b")), order -> pool.execute(() -> store(order))); // here
+            }
+            private void read(KafkaConsumer<String, String> consumer, java.util.function.Consumer<String> work) {
+              consumer.subscribe(List.of("orders"));
+              while (true) {
+                for (var record : consumer.poll(Duration.ofSeconds(1))) work.accept(record.value());
+              }
+            }
+            """);
 
     KafkaApplication application = sample.analyze(folder);
     List<HarmContext.Loop> handingOver =
@@ -125,9 +125,8 @@ final class DecisionTest {
             .toList();
     assertThat(application.plainConsuming().loops())
         .hasSize(2)
-        .allMatch(
-            loop ->
-                handingOver.stream().anyMatch(it -> it.isAt(loop.poll(), loop.consumer()))
-                    == sample.isMarked(loop.consumer().creation()));
+        .allMatch(loop ->
+            handingOver.stream().anyMatch(it -> it.isAt(loop.poll(), loop.consumer()))
+                == sample.isMarked(loop.consumer().creation()));
   }
 }

@@ -30,13 +30,12 @@ final class DiscountTest {
   void lowersItsExample(Discount discount) {
     assertThat(exampleOf(discount).discounted().harms(folder))
         .isNotEmpty()
-        .allSatisfy(
-            harm -> {
-              assertThat(harm.stake()).isEqualTo(discount.stake());
-              discount
-                  .conditionFor("PriceCalculator.calculate")
-                  .ifPresent(condition -> assertThat(harm.assumption()).contains(condition));
-            });
+        .allSatisfy(harm -> {
+          assertThat(harm.stake()).isEqualTo(discount.stake());
+          discount
+              .conditionFor("PriceCalculator.calculate")
+              .ifPresent(condition -> assertThat(harm.assumption()).contains(condition));
+        });
   }
 
   @ParameterizedTest
@@ -89,13 +88,13 @@ final class DiscountTest {
                   .replacing("orders", "orders.DLT")
                   .with(
                       """
-    @Bean
-    ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory() { // here
-      var factory = new ConcurrentKafkaListenerContainerFactory<String, String>(); // here
-      factory.setConsumerFactory(new DefaultKafkaConsumerFactory<>(Map.of()));
-      return factory;
-    }
-    """),
+                      @Bean
+                      ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory() { // here
+                        var factory = new ConcurrentKafkaListenerContainerFactory<String, String>(); // here
+                        factory.setConsumerFactory(new DefaultKafkaConsumerFactory<>(Map.of()));
+                        return factory;
+                      }
+                      """),
               ".DLT",
               "");
       case NOT_RELIED_ON ->

@@ -51,16 +51,13 @@ final class PlainLoopsTest {
     return code.application()
         .hazards(ProvenHarm.class)
         .filter(harm -> harm.kind() == kind)
-        .flatMap(
-            harm ->
-                harm
-                    .context(HarmContext.Loop.class)
-                    .filter(
-                        context ->
-                            loops.stream()
-                                .anyMatch(loop -> context.isAt(loop.poll(), loop.consumer())))
-                    .map(context -> description.apply(harm, context))
-                    .stream())
+        .flatMap(harm ->
+            harm
+                .context(HarmContext.Loop.class)
+                .filter(context ->
+                    loops.stream().anyMatch(loop -> context.isAt(loop.poll(), loop.consumer())))
+                .map(context -> description.apply(harm, context))
+                .stream())
         .distinct()
         .toList();
   }

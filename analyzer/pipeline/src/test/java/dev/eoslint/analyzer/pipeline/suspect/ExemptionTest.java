@@ -76,16 +76,16 @@ final class ExemptionTest {
       case RESULT_KEPT ->
           listener(
               """
-          List<Future<?>> tasks = new ArrayList<>();
-          tasks.add(pool.submit(() -> store(order))); // here
-          for (Future<?> task : tasks) task.get();
-          """);
+              List<Future<?>> tasks = new ArrayList<>();
+              tasks.add(pool.submit(() -> store(order))); // here
+              for (Future<?> task : tasks) task.get();
+              """);
       case CALLBACK ->
           loop("""
-  producer.send(new ProducerRecord<>("out", order), (sent, e) -> { if (e != null) failure = e; }); // here
-  producer.flush();
-  if (failure != null) throw failure;
-  """)
+          producer.send(new ProducerRecord<>("out", order), (sent, e) -> { if (e != null) failure = e; }); // here
+          producer.flush();
+          if (failure != null) throw failure;
+          """)
               .with("volatile Exception failure;");
       case ACKNOWLEDGES_ITSELF ->
           listener("pool.submit(() -> { store(order); ack.acknowledge(); }).get(); // here")
@@ -93,48 +93,48 @@ final class ExemptionTest {
       case READS_RESPONSE ->
           listener(
                   """
-          BulkRequest request = new BulkRequest().add(new IndexRequest("orders").source(order));
-          BulkResponse response = search.bulk(request, RequestOptions.DEFAULT); // here
-          if (response.hasFailures()) throw new IllegalStateException();
-          """)
+                  BulkRequest request = new BulkRequest().add(new IndexRequest("orders").source(order));
+                  BulkResponse response = search.bulk(request, RequestOptions.DEFAULT); // here
+                  if (response.hasFailures()) throw new IllegalStateException();
+                  """)
               .with("RestHighLevelClient search;");
       case HAS_CHANGELOG ->
           new Sample(
               """
-          static class Delay implements Processor<String, String, String, String> {
-            KeyValueStore<String, String> waiting;
-            public void init(ProcessorContext<String, String> context) {
-              waiting = context.getStateStore("waiting");
-              context.schedule(Duration.ofMinutes(1), PunctuationType.WALL_CLOCK_TIME, this::release);
+              static class Delay implements Processor<String, String, String, String> {
+                KeyValueStore<String, String> waiting;
+                public void init(ProcessorContext<String, String> context) {
+                  waiting = context.getStateStore("waiting");
+                  context.schedule(Duration.ofMinutes(1), PunctuationType.WALL_CLOCK_TIME, this::release);
+                    }
+                    void release(long now) {
+                      KeyValueIterator<String, String> entries = waiting.all();
+                      while (entries.hasNext()) {
+                        KeyValue<String, String> entry = entries.next();
+                        store(entry.value);
+                        waiting.delete(entry.key);
+                      }
                 }
-                void release(long now) {
-                  KeyValueIterator<String, String> entries = waiting.all();
-                  while (entries.hasNext()) {
-                    KeyValue<String, String> entry = entries.next();
-                    store(entry.value);
-                    waiting.delete(entry.key);
-                  }
-            }
-            public void process(Record<String, String> record) {
-              waiting.put(record.key(), record.value()); // here
-            }
-          }
-          public static void main(String[] args) {
-            StreamsBuilder builder = new StreamsBuilder();
-            builder.stream("orders").process(Delay::new, "waiting").to("out");
-            new KafkaStreams(builder.build(), new Properties()).start();
-          }
-          """);
+                public void process(Record<String, String> record) {
+                  waiting.put(record.key(), record.value()); // here
+                }
+              }
+              public static void main(String[] args) {
+                StreamsBuilder builder = new StreamsBuilder();
+                builder.stream("orders").process(Delay::new, "waiting").to("out");
+                new KafkaStreams(builder.build(), new Properties()).start();
+              }
+              """);
       case NOT_DRAINED -> listener("buffer.add(order); // here\n" + STORE).with(BUFFER);
       case STARTS_DRAIN ->
           listener("buffer.add(order);")
               .with(
                   BUFFER
                       + """
-   @Scheduled(fixedDelay = 1) void flush() {
-     pool.execute(() -> { for (String order : buffer) store(order); buffer.clear(); }); // here
-   }
-   """);
+                      @Scheduled(fixedDelay = 1) void flush() {
+                        pool.execute(() -> { for (String order : buffer) store(order); buffer.clear(); }); // here
+                      }
+                      """);
       case STAYS_IN_BUFFER ->
           listener("buffer.add(order);")
               .with(BUFFER)
@@ -154,17 +154,17 @@ final class ExemptionTest {
       case FLUSHED ->
           new Sample(
               """
-          public static class Sink extends SinkTask {
-            List<SinkRecord> buffer = new ArrayList<>();
-            public void put(Collection<SinkRecord> records) {
-              buffer.addAll(records); // here
-            }
-            public void flush(Map<TopicPartition, OffsetAndMetadata> offsets) {
-              for (SinkRecord record : buffer) store(record.value().toString());
-              buffer.clear();
-            }
-          }
-          """);
+              public static class Sink extends SinkTask {
+                List<SinkRecord> buffer = new ArrayList<>();
+                public void put(Collection<SinkRecord> records) {
+                  buffer.addAll(records); // here
+                }
+                public void flush(Map<TopicPartition, OffsetAndMetadata> offsets) {
+                  for (SinkRecord record : buffer) store(record.value().toString());
+                  buffer.clear();
+                }
+              }
+              """);
     };
   }
 }

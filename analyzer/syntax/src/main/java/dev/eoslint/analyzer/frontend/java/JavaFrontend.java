@@ -59,12 +59,10 @@ public final class JavaFrontend implements Frontend {
 
     private static boolean isInMethod(Site site, List<TypeDeclaration> types) {
       return types.stream()
-          .anyMatch(
-              type ->
-                  isInMethod(site, type.memberTypes())
-                      || type.methods().stream()
-                          .anyMatch(
-                              method -> method.isUnreadable() && method.site().contains(site)));
+          .anyMatch(type ->
+              isInMethod(site, type.memberTypes())
+                  || type.methods().stream()
+                      .anyMatch(method -> method.isUnreadable() && method.site().contains(site)));
     }
   }
 
@@ -120,10 +118,9 @@ public final class JavaFrontend implements Frontend {
     return missing.isEmpty()
         ? missing
         : missing.stream()
-            .filter(
-                each ->
-                    each.isStatic()
-                        || !declaredTypes.computeIfAbsent(each.simpleName(), this::declaresType))
+            .filter(each ->
+                each.isStatic()
+                    || !declaredTypes.computeIfAbsent(each.simpleName(), this::declaresType))
             .toList();
   }
 

@@ -45,17 +45,16 @@ public final class RequestInTask {
         String value = records.iterator().next().value();
         steps.reach("polled", value);
         for (ConsumerRecord<String, String> record : records) {
-          worker.submit(
-              () -> {
-                steps.reach("task started", record.value());
-                HttpRequest request =
-                    HttpRequest.newBuilder(to)
-                        .POST(HttpRequest.BodyPublishers.ofString(record.value()))
-                        .build();
-                http.send(request, HttpResponse.BodyHandlers.discarding());
-                steps.reach("posted", record.value());
-                return null;
-              });
+          worker.submit(() -> {
+            steps.reach("task started", record.value());
+            HttpRequest request =
+                HttpRequest.newBuilder(to)
+                    .POST(HttpRequest.BodyPublishers.ofString(record.value()))
+                    .build();
+            http.send(request, HttpResponse.BodyHandlers.discarding());
+            steps.reach("posted", record.value());
+            return null;
+          });
         }
         steps.reach("handed over", value);
         consumer.commitSync();

@@ -66,11 +66,10 @@ public final class Binders {
     this.allProperties =
         environment.complete() && !module.configurations().hasUnreadPropertySources();
     this.decidedByProperties =
-        new Deferred<>(
-            () ->
-                configures(ROOT)
-                    && !mayOverrideSettings()
-                    && CUSTOMIZERS.stream().noneMatch(code::mentions));
+        new Deferred<>(() ->
+            configures(ROOT)
+                && !mayOverrideSettings()
+                && CUSTOMIZERS.stream().noneMatch(code::mentions));
   }
 
   /** Returns whether anything points to one of the Kafka binders. */
@@ -168,12 +167,10 @@ public final class Binders {
   /** A computed name, which is empty here, may be that of any configured binding. */
   private boolean isChosenInAProfile(String name) {
     return environment.views().stream()
-        .flatMap(
-            profile ->
-                Stream.concat(
-                        Stream.of(name),
-                        configuredBindings().stream().filter(any -> name.isEmpty()))
-                    .flatMap(each -> chosenBinder(each, profile).stream()))
+        .flatMap(profile ->
+            Stream.concat(
+                    Stream.of(name), configuredBindings().stream().filter(any -> name.isEmpty()))
+                .flatMap(each -> chosenBinder(each, profile).stream()))
         .anyMatch(binder -> BindingView.text(binder).isPresent());
   }
 
@@ -204,12 +201,11 @@ public final class Binders {
     return new Binding(
         name,
         profiles.stream()
-            .map(
-                profile ->
-                    BindingView.of(
-                        name,
-                        chosenBinder(name, profile).flatMap(BindingView::text).orElse(KAFKA),
-                        profile))
+            .map(profile ->
+                BindingView.of(
+                    name,
+                    chosenBinder(name, profile).flatMap(BindingView::text).orElse(KAFKA),
+                    profile))
             .toList());
   }
 
@@ -217,11 +213,10 @@ public final class Binders {
   public boolean isChosenElsewhere() {
     return onClassPath.contains(KAFKA)
         && environment.views().stream()
-            .anyMatch(
-                profile ->
-                    chosenBinder("", profile)
-                        .map(binder -> BindingView.text(binder).isEmpty())
-                        .orElse(!environment.complete()));
+            .anyMatch(profile ->
+                chosenBinder("", profile)
+                    .map(binder -> BindingView.text(binder).isEmpty())
+                    .orElse(!environment.complete()));
   }
 
   /** Returns whether {@code name} is that of a binder, of whatever broker. */

@@ -45,10 +45,9 @@ public record Binding(String name, List<BindingView> views) {
   /** Returns the first place that sets anything for it. */
   public Optional<Site> site() {
     return views.stream()
-        .flatMap(
-            view ->
-                Stream.of(Binders.ROOT, BindingView.KAFKA)
-                    .flatMap(root -> view.application().under(root + ".bindings." + name).stream()))
+        .flatMap(view ->
+            Stream.of(Binders.ROOT, BindingView.KAFKA)
+                .flatMap(root -> view.application().under(root + ".bindings." + name).stream()))
         .map(SpringProperty::site)
         .min(Comparator.naturalOrder());
   }

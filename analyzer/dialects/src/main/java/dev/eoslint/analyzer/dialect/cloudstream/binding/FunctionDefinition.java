@@ -66,9 +66,8 @@ public record FunctionDefinition(
             .distinct()
             .toList();
     return binders.firstSite().stream()
-        .flatMap(
-            site ->
-                names.stream().map(name -> new FunctionDefinition(List.of(name), site, profiles)))
+        .flatMap(site ->
+            names.stream().map(name -> new FunctionDefinition(List.of(name), site, profiles)))
         .toList();
   }
 

@@ -59,78 +59,70 @@ public final class IneffectiveOptions {
   private void checkGroup(BindingView view) {
     if (isAnonymous(view)) {
       groupsElsewhere(view)
-          .forEach(
-              group ->
-                  add(
-                      group,
-                      "the binding joins a new, anonymous group at each start",
-                      "The binder takes the group from the binding. An anonymous group keeps no offsets across restarts, so it skips or repeats records.",
-                      "Set %s instead.".formatted(view.commonKey("group"))));
+          .forEach(group ->
+              add(
+                  group,
+                  "the binding joins a new, anonymous group at each start",
+                  "The binder takes the group from the binding. An anonymous group keeps no offsets across restarts, so it skips or repeats records.",
+                  "Set %s instead.".formatted(view.commonKey("group"))));
     }
   }
 
   private void checkFailureHandling(BindingView view) {
     if (view.common("error-handler-definition").isPresent() && !binders.isBefore(4, 1, 0)) {
       deadLetters(view)
-          .ifPresent(
-              enabled ->
-                  add(
-                      enabled,
-                      "failed records do not reach the dead-letter topic",
-                      "The function in error-handler-definition replaces the binder's own handler.",
-                      "Remove error-handler-definition."));
+          .ifPresent(enabled ->
+              add(
+                  enabled,
+                  "failed records do not reach the dead-letter topic",
+                  "The function in error-handler-definition replaces the binder's own handler.",
+                  "Remove error-handler-definition."));
     }
     if (BindingView.is(view.common("consumer.batch-mode"), "true") && binders.isBefore(4, 0, 0)) {
       deadLetters(view)
-          .ifPresent(
-              enabled ->
-                  add(
-                      enabled,
-                      "the binding reads in batches",
-                      "The binder sends a failed batch to the dead-letter topic only since 4.0.2.",
-                      "Upgrade the binder to 4.0.2 or later."));
+          .ifPresent(enabled ->
+              add(
+                  enabled,
+                  "the binding reads in batches",
+                  "The binder sends a failed batch to the dead-letter topic only since 4.0.2.",
+                  "Upgrade the binder to 4.0.2 or later."));
     }
     if (view.transactionIdPrefix().isPresent() && binders.isBefore(4, 2, 1)) {
       view.application().under(view.commonKey("consumer.retryable-exceptions")).stream()
           .limit(1)
-          .forEach(
-              first ->
-                  add(
-                      first.withKey("retryable-exceptions"),
-                      "every exception is retried",
-                      "Before version 4.2.1, a transactional binder retries without this list.",
-                      "Upgrade the Kafka binder to 4.2.1 or later."));
+          .forEach(first ->
+              add(
+                  first.withKey("retryable-exceptions"),
+                  "every exception is retried",
+                  "Before version 4.2.1, a transactional binder retries without this list.",
+                  "Upgrade the Kafka binder to 4.2.1 or later."));
     }
   }
 
   /** Reports the dead-letter topic of a reactive function, whose errors the binder never sees. */
   public void checkReactiveInput(BindingView view) {
     deadLetters(view)
-        .filter(
-            enabled ->
-                !SpringNames.same(
-                    enabled.key(), BindingView.KAFKA + ".default.consumer.enable-dlq"))
-        .ifPresent(
-            enabled ->
-                add(
-                    enabled,
-                    "the function is reactive",
-                    "The binder's retries and dead-letter topic apply only to imperative functions.",
-                    "Take one record instead of a Flux."));
+        .filter(enabled ->
+            !SpringNames.same(enabled.key(), BindingView.KAFKA + ".default.consumer.enable-dlq"))
+        .ifPresent(enabled ->
+            add(
+                enabled,
+                "the function is reactive",
+                "The binder's retries and dead-letter topic apply only to imperative functions.",
+                "Take one record instead of a Flux."));
   }
 
   /** Reports the message binder's transactions in an application that has only topologies. */
   public void checkTopology(BindingView view) {
     view.transactionIdPrefix()
         .filter(prefix -> binders.hasOnlyStreamsBinder())
-        .ifPresent(
-            prefix ->
-                add(
-                    prefix,
-                    "the topology does not use transactions",
-                    "Kafka Streams has transactions of its own, and its binder does not read this prefix.",
-                    "Remove it, and set %s.streams.binder.configuration.processing.guarantee to exactly_once_v2."
-                        .formatted(BindingView.KAFKA)));
+        .ifPresent(prefix ->
+            add(
+                prefix,
+                "the topology does not use transactions",
+                "Kafka Streams has transactions of its own, and its binder does not read this prefix.",
+                "Remove it, and set %s.streams.binder.configuration.processing.guarantee to exactly_once_v2."
+                    .formatted(BindingView.KAFKA)));
   }
 
   /** Returns whether the binding has no consumer group. */
@@ -174,9 +166,8 @@ public final class IneffectiveOptions {
     }
     ofBoot(AckMode.OF_BOOT, view)
         .filter(mode -> matches(mode, LibraryName.MANUAL_ACK_MODE::matches))
-        .ifPresent(
-            mode ->
-                add(mode, outcome, "The Kafka binder reads this property only since 4.3.1.", fix));
+        .ifPresent(mode ->
+            add(mode, outcome, "The Kafka binder reads this property only since 4.3.1.", fix));
     if (binders.isBefore(4, 2, 0)) {
       misplaced("consumer.auto-commit-offset", "false"::equalsIgnoreCase, outcome, view);
     } else {
@@ -192,14 +183,13 @@ public final class IneffectiveOptions {
         .filter(prefix -> view.binder().find(BindingView.PREFIX).isEmpty())
         .filter(prefix -> view.kafka("consumer.transaction-manager").isEmpty())
         .filter(prefix -> view.kafka("producer.transaction-manager").isEmpty())
-        .ifPresent(
-            prefix ->
-                add(
-                    prefix,
-                    "the bindings are not transactional",
-                    "The Kafka binder builds its own producers and does not read Spring Boot's prefix.",
-                    "Set %s instead. Consumers then need isolation.level=read_committed."
-                        .formatted(view.inBinder(BindingView.PREFIX))));
+        .ifPresent(prefix ->
+            add(
+                prefix,
+                "the bindings are not transactional",
+                "The Kafka binder builds its own producers and does not read Spring Boot's prefix.",
+                "Set %s instead. Consumers then need isolation.level=read_committed."
+                    .formatted(view.inBinder(BindingView.PREFIX))));
   }
 
   /** Returns a property of Spring Boot's own clients, if the application does not use those. */
@@ -215,13 +205,12 @@ public final class IneffectiveOptions {
       strays
           .like(option, view)
           .filter(stray -> matches(stray, wanted))
-          .forEach(
-              stray ->
-                  add(
-                      stray,
-                      outcome,
-                      "The Kafka binder does not read %s.".formatted(stray.key()),
-                      "Move it to %s.".formatted(view.kafkaKey(option))));
+          .forEach(stray ->
+              add(
+                  stray,
+                  outcome,
+                  "The Kafka binder does not read %s.".formatted(stray.key()),
+                  "Move it to %s.".formatted(view.kafkaKey(option))));
     }
   }
 

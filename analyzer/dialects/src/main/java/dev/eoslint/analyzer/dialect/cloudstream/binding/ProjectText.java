@@ -17,11 +17,10 @@ public final class ProjectText {
   public ProjectText(JavaProject project) {
     this.project = project;
     this.otherLanguages =
-        new Deferred<>(
-            () ->
-                project.sources().files(FileKind.OTHER_JVM_SOURCE).stream()
-                    .filter(file -> !file.test())
-                    .toList());
+        new Deferred<>(() ->
+            project.sources().files(FileKind.OTHER_JVM_SOURCE).stream()
+                .filter(file -> !file.test())
+                .toList());
   }
 
   public boolean mentions(String word) {

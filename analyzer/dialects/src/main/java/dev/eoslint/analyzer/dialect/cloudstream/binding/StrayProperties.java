@@ -47,13 +47,12 @@ public record StrayProperties(Set<String> inUse) {
           .filter(Objects::nonNull)
           .findFirst()
           .filter(key -> !config.mentions(key) && !read.contains(property.site()))
-          .ifPresent(
-              key ->
-                  ignored.add(
-                      new IgnoredSetting(
-                          view.setting(key, property, Binders.ROOT + "." + property.key()),
-                          reason(property, config, view),
-                          true)));
+          .ifPresent(key ->
+              ignored.add(
+                  new IgnoredSetting(
+                      view.setting(key, property, Binders.ROOT + "." + property.key()),
+                      reason(property, config, view),
+                      true)));
     }
     return ignored;
   }

@@ -19,12 +19,11 @@ public record Declarations(List<DeclaredClient> clients, Invocation call) {
   public boolean isKey(String name) {
     return clients.stream()
         .filter(client -> client.keys().stream().anyMatch(name::equalsIgnoreCase))
-        .anyMatch(
-            client ->
-                client.describes(call.typeName())
-                    || client.describes(call.frame().type().qualifiedName())
-                    || call.frame().entered().stream()
-                        .anyMatch(method -> client.describes(method.owner().qualifiedName())));
+        .anyMatch(client ->
+            client.describes(call.typeName())
+                || client.describes(call.frame().type().qualifiedName())
+                || call.frame().entered().stream()
+                    .anyMatch(method -> client.describes(method.owner().qualifiedName())));
   }
 
   /**
@@ -39,14 +38,12 @@ public record Declarations(List<DeclaredClient> clients, Invocation call) {
   /** Returns the kinds of effect for which a method around the call is declared safe to repeat. */
   List<EffectKind> repeatableKinds() {
     return clients.stream()
-        .filter(
-            client ->
-                call.frame().entered().stream()
-                    .anyMatch(
-                        method ->
-                            client.isRepeatable(method.declaration().name())
-                                && method.owner().lineage().stream()
-                                    .anyMatch(type -> client.describes(type.qualifiedName()))))
+        .filter(client ->
+            call.frame().entered().stream()
+                .anyMatch(method ->
+                    client.isRepeatable(method.declaration().name())
+                        && method.owner().lineage().stream()
+                            .anyMatch(type -> client.describes(type.qualifiedName()))))
         .map(DeclaredClient::kind)
         .toList();
   }

@@ -208,11 +208,10 @@ record DocumentCondition(
     return state
         .object(owner, HeapObject.Instance.class)
         .map(object -> object.fields().get(field))
-        .or(
-            () ->
-                state
-                    .object(owner, HeapObject.LibraryObject.class)
-                    .map(document -> new FieldUses(Draft.of(document)))
-                    .map(entries -> entries.of(FieldUses.Use.MATCHED).get(field)));
+        .or(() ->
+            state
+                .object(owner, HeapObject.LibraryObject.class)
+                .map(document -> new FieldUses(Draft.of(document)))
+                .map(entries -> entries.of(FieldUses.Use.MATCHED).get(field)));
   }
 }

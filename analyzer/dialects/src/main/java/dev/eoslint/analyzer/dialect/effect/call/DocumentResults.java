@@ -106,13 +106,12 @@ public record DocumentResults() implements LibrarySemantics {
     Map<String, Optional<String>> columns = new TreeMap<>();
     changed
         .of(Use.SET)
-        .forEach(
-            (field, value) ->
-                columns.put(
-                    field,
-                    update.accumulation().isEmpty()
-                        ? StoredConstants.of(value, state)
-                        : Optional.empty()));
+        .forEach((field, value) ->
+            columns.put(
+                field,
+                update.accumulation().isEmpty()
+                    ? StoredConstants.of(value, state)
+                    : Optional.empty()));
     changed.of(Use.COUNTED).keySet().forEach(field -> columns.put(field, Optional.empty()));
     return update.isPartlyUnseen() || columns.containsKey(FieldUses.UNKNOWN) ? Map.of() : columns;
   }

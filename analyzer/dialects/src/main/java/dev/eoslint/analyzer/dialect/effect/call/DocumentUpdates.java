@@ -76,11 +76,10 @@ public final class DocumentUpdates {
     elements.stream()
         .flatMap(element -> ValueOrigins.ofContent(element, state).generator().stream())
         .findFirst()
-        .ifPresent(
-            generator ->
-                draft.accumulates(
-                    "a retry adds another element because '%s' generates its value"
-                        .formatted(generator)));
+        .ifPresent(generator ->
+            draft.accumulates(
+                "a retry adds another element because '%s' generates its value"
+                    .formatted(generator)));
   }
 
   private static void note(
@@ -179,12 +178,8 @@ public final class DocumentUpdates {
             .meeting(StoreClient.MONGODB.conflict(SecondRun.OtherKey.UNSEEN, call));
     return filter
         .identity()
-        .or(
-            () ->
-                matched.keySet().stream()
-                    .filter(IDENTIFIERS::contains)
-                    .findFirst()
-                    .map(matched::get))
+        .or(() ->
+            matched.keySet().stream().filter(IDENTIFIERS::contains).findFirst().map(matched::get))
         .map(id -> insert.under(WriteDescription.Key.named(ValueOrigins.of(id, call.state()))))
         .orElse(insert);
   }

@@ -402,11 +402,10 @@ public final class Draft {
         text(DEFERRED_REPETITION)
             .map(Repetition::valueOf)
             .flatMap(repetition -> reason.map(why -> WriteDescription.like(repetition, why, basis)))
-            .map(
-                known ->
-                    has(Mark.UNTRACED_KEY)
-                        ? known.under(WriteDescription.Key.named(ValueOrigins.of(Origin.UNKNOWN)))
-                        : known)
+            .map(known ->
+                has(Mark.UNTRACED_KEY)
+                    ? known.under(WriteDescription.Key.named(ValueOrigins.of(Origin.UNKNOWN)))
+                    : known)
             .orElseGet(() -> WriteDescription.unknown(basis));
     return text(DEFERRED).map(kind -> new Deferred(EffectKind.valueOf(kind), write));
   }

@@ -17,11 +17,10 @@ public final class DroppedResults {
    */
   public static boolean includes(Invocation call) {
     return call.frame().method().flatMap(method -> method.declaration().body()).stream()
-        .anyMatch(
-            body ->
-                TreeWalk.find(Statement.class, body).anyMatch(it -> isOnly(call.site(), it))
-                    && TreeWalk.find(Expression.Lambda.class, body)
-                        .noneMatch(lambda -> isOnly(call.site(), lambda.body())));
+        .anyMatch(body ->
+            TreeWalk.find(Statement.class, body).anyMatch(it -> isOnly(call.site(), it))
+                && TreeWalk.find(Expression.Lambda.class, body)
+                    .noneMatch(lambda -> isOnly(call.site(), lambda.body())));
   }
 
   private static boolean isOnly(Site call, Statement statement) {

@@ -69,12 +69,11 @@ public final class EffectPlacement {
 
   /** Records a call as not followed unless, once all code has run, it has been. */
   void leavesUnreadUnless(BooleanSupplier followed, UnreadCall call) {
-    pending.add(
-        () -> {
-          if (!followed.getAsBoolean()) {
-            facts.see(call);
-          }
-        });
+    pending.add(() -> {
+      if (!followed.getAsBoolean()) {
+        facts.see(call);
+      }
+    });
   }
 
   /** Says that an effect happens, before all evidence on it is known. */
@@ -100,12 +99,11 @@ public final class EffectPlacement {
         enclosed || !transactions.isEmpty() ? List.of() : pollLoops(invocation.state(), frame);
     List<Site> undoing = undoing(invocation, frame);
     Supplier<Optional<ScopeFact>> opened = facts.synchronizedTransactions().around(frame);
-    pending.add(
-        () ->
-            verdict
-                .get()
-                .filter(action -> !isUndone(action, undoing) && !joins(opened.get(), action, frame))
-                .ifPresent(action -> add(action, frame, transactions, pipelines)));
+    pending.add(() ->
+        verdict
+            .get()
+            .filter(action -> !isUndone(action, undoing) && !joins(opened.get(), action, frame))
+            .ifPresent(action -> add(action, frame, transactions, pipelines)));
   }
 
   /** Returns whether the abort of these transactions rolls an action back, and notes it if so. */

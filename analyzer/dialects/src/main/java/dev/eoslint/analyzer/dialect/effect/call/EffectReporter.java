@@ -96,18 +96,17 @@ public final class EffectReporter implements CallObserver {
         .map(Draft.Deferred::write)
         .or(() -> draft.verb().map(verb -> request.get()))
         .filter(write -> write.operation() != WriteOperation.READ)
-        .ifPresent(
-            write ->
-                placement.leavesUnreadUnless(
-                    () -> subscribed.contains(site),
-                    new UnreadCall(
-                        site,
-                        "'%s' may run in a transaction, but the code that subscribes to it was not followed."
-                            .formatted(draft.call().orElseGet(() -> callOf(invocation))),
-                        "Check that it is safe to repeat, and suppress 'not-checked' there.",
-                        /* inProcess= */ false,
-                        begins,
-                        Optional.empty())));
+        .ifPresent(write ->
+            placement.leavesUnreadUnless(
+                () -> subscribed.contains(site),
+                new UnreadCall(
+                    site,
+                    "'%s' may run in a transaction, but the code that subscribes to it was not followed."
+                        .formatted(draft.call().orElseGet(() -> callOf(invocation))),
+                    "Check that it is safe to repeat, and suppress 'not-checked' there.",
+                    /* inProcess= */ false,
+                    begins,
+                    Optional.empty())));
   }
 
   /** Notes that a call now stands for the effect of the publisher that it is made on. */

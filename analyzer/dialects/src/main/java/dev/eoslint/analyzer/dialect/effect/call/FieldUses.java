@@ -81,13 +81,12 @@ public record FieldUses(Draft draft) {
   List<Application> applications(Use use) {
     List<Application> found = new ArrayList<>();
     new TreeMap<>(draft.attributes())
-        .forEach(
-            (key, value) -> {
-              if (key.startsWith(use.prefix())) {
-                String[] words = key.substring(use.prefix().length()).split(" ", 2);
-                found.add(new Application(words[0], words[1], value));
-              }
-            });
+        .forEach((key, value) -> {
+          if (key.startsWith(use.prefix())) {
+            String[] words = key.substring(use.prefix().length()).split(" ", 2);
+            found.add(new Application(words[0], words[1], value));
+          }
+        });
     return found;
   }
 

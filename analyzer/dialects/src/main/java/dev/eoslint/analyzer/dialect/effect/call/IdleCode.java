@@ -130,14 +130,13 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
       boolean exact =
           call.receiver().filter(it -> it.expression() instanceof Expression.Super).isPresent();
       return methods.stream()
-          .allMatch(
-              method ->
-                  isIdle(method)
-                      && (exact
-                          || method.declaration().isGenerated()
-                          || own.runsOnly(method)
-                          || !dispatched.add(Map.entry(own, name))
-                          || implementations(own, name).allMatch(this::isIdle)));
+          .allMatch(method ->
+              isIdle(method)
+                  && (exact
+                      || method.declaration().isGenerated()
+                      || own.runsOnly(method)
+                      || !dispatched.add(Map.entry(own, name))
+                      || implementations(own, name).allMatch(this::isIdle)));
     }
 
     private boolean areConstructorsIdle(JavaType type) {
@@ -179,9 +178,8 @@ public record IdleCode(HarmlessLibraries libraries, Optional<Catalogue> queries)
       return call.arguments()
           .filter(argument -> !argument.expression().isFunction() && !isInView(argument))
           .map(types::of)
-          .allMatch(
-              given ->
-                  runs ? given.all(this::isIdleIfRun) : !given.any(type -> !isIdleIfRun(type)));
+          .allMatch(given ->
+              runs ? given.all(this::isIdleIfRun) : !given.any(type -> !isIdleIfRun(type)));
     }
 
     private boolean isIdleIfRun(JavaType type) {

@@ -74,11 +74,10 @@ record IdleLibraryCalls(HarmlessLibraries libraries, Optional<Catalogue> queries
     return queries
         .flatMap(tables -> QueryMethods.viewOf(type, name, tables))
         .or(() -> Optional.ofNullable(OF_OBJECTS.get(name)).map(JavaType::library))
-        .or(
-            () ->
-                Optional.ofNullable(EXITS.get(name))
-                    .filter(any -> computes(type, name))
-                    .map(JavaType::library))
+        .or(() ->
+            Optional.ofNullable(EXITS.get(name))
+                .filter(any -> computes(type, name))
+                .map(JavaType::library))
         .or(() -> Optional.of(type).filter(IdleLibraryCalls::isText));
   }
 

@@ -66,21 +66,18 @@ public final class MongoCollections {
             .flatMap(name -> call.frame().type().named(name).symbol().stream())
             .flatMap(entity -> entity.field(field).stream())
             .flatMap(member -> member.declaration().annotations().stream())
-            .anyMatch(
-                mark ->
-                    Set.of("Id", "MongoId").contains(mark.simpleName())
-                        || AnnotationMembers.isTrue(mark, "unique"));
+            .anyMatch(mark ->
+                Set.of("Id", "MongoId").contains(mark.simpleName())
+                    || AnnotationMembers.isTrue(mark, "unique"));
   }
 
   /** Returns the name in the {@code @Document} of a class or a superclass, if it has one. */
   public static List<String> declaredBy(TypeSymbol entity) {
     return entity.lineage().stream()
-        .flatMap(
-            type ->
-                type.declaration().annotation("Document").stream()
-                    .flatMap(
-                        document ->
-                            ConstantTexts.in(document, type, "collection", "value").stream()))
+        .flatMap(type ->
+            type.declaration().annotation("Document").stream()
+                .flatMap(
+                    document -> ConstantTexts.in(document, type, "collection", "value").stream()))
         .limit(1)
         .toList();
   }

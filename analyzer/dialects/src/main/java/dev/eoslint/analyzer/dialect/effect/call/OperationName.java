@@ -67,10 +67,8 @@ public record OperationName(List<String> words, Guesser guesser) {
   /** Returns whether one of its verbs is known to change something. */
   public boolean changes() {
     return verbs()
-        .anyMatch(
-            verb ->
-                guesser.matches(Guess.ADDING_VERB, verb)
-                    || guesser.matches(Guess.CHANGING_VERB, verb));
+        .anyMatch(verb ->
+            guesser.matches(Guess.ADDING_VERB, verb) || guesser.matches(Guess.CHANGING_VERB, verb));
   }
 
   /** Returns whether it names a change that is more than an update or an overwrite. */

@@ -106,13 +106,12 @@ final class PossibleTypes {
   private static Stream<JavaType> ofName(TypedExpression code, String name) {
     return code.field()
         .map(TypeSymbol.FieldSymbol::type)
-        .or(
-            () ->
-                code.in()
-                    .ownersOf(name)
-                    .filter(type -> type.hasEnumConstant(name))
-                    .findFirst()
-                    .map(JavaType::of))
+        .or(() ->
+            code.in()
+                .ownersOf(name)
+                .filter(type -> type.hasEnumConstant(name))
+                .findFirst()
+                .map(JavaType::of))
         .or(() -> code.in().resolveName(name))
         .or(() -> Optional.of(PLAIN).filter(any -> isGeneratedLogger(name, code.in())))
         .map(Stream::of)
@@ -138,11 +137,10 @@ final class PossibleTypes {
       return named.stream();
     }
     return typesOf(code.part(select.scope())).stream()
-        .flatMap(
-            holder ->
-                holder.symbol().isEmpty() || holder.arrayDepth() > 0
-                    ? within(holder)
-                    : Stream.of(fieldOf(holder, holder.symbol().get(), code, select.name())));
+        .flatMap(holder ->
+            holder.symbol().isEmpty() || holder.arrayDepth() > 0
+                ? within(holder)
+                : Stream.of(fieldOf(holder, holder.symbol().get(), code, select.name())));
   }
 
   private static boolean startsWithVariable(TypedExpression code) {
@@ -166,10 +164,9 @@ final class PossibleTypes {
         .initializer()
         .map(value -> typesOf(value).stream())
         .or(() -> local.iterable().map(all -> typesOf(all).stream().flatMap(this::elementsOf)))
-        .or(
-            () ->
-                Syntax.declaredAround(local.declaration().site(), local.owner())
-                    .map(method -> ofParameter(local, method)))
+        .or(() ->
+            Syntax.declaredAround(local.declaration().site(), local.owner())
+                .map(method -> ofParameter(local, method)))
         .orElseGet(() -> ofParameterInField(local));
   }
 
@@ -178,10 +175,9 @@ final class PossibleTypes {
     return local
         .owner()
         .declaredFields()
-        .filter(
-            field ->
-                field.declaration().initialiser().orElse(null) instanceof Expression.Lambda lambda
-                    && lambda.parameters().contains(local.declaration()))
+        .filter(field ->
+            field.declaration().initialiser().orElse(null) instanceof Expression.Lambda lambda
+                && lambda.parameters().contains(local.declaration()))
         .flatMap(field -> parametersOf(field.type()));
   }
 
@@ -225,25 +221,24 @@ final class PossibleTypes {
             .toList();
     String name = call.expression().methodName().orElseThrow();
     return receivers(call).stream()
-        .flatMap(
-            type -> {
-              List<MethodSymbol> callees = calleesOn(type, call);
-              if (!callees.isEmpty()) {
-                return callees.stream().flatMap(callee -> passedBy(callee, index, type));
-              }
-              if (!library.computes(type, name)) {
-                return Stream.of(ANY);
-              }
-              List<JavaType> inputs =
-                  Stream.concat(handedOut(type, name), given(others, call)).toList();
-              // In collect(toMap(x -> ...)), the elements come from the call further out.
-              Stream<JavaType> outer =
-                  isStatic(call) && others.stream().allMatch(Expression::isFunction)
-                      ? orAny(passedTo(call.expression(), method))
-                      : Stream.empty();
-              return Stream.of(Stream.of(holding(inputs)), inputs.stream(), outer)
-                  .flatMap(each -> each);
-            });
+        .flatMap(type -> {
+          List<MethodSymbol> callees = calleesOn(type, call);
+          if (!callees.isEmpty()) {
+            return callees.stream().flatMap(callee -> passedBy(callee, index, type));
+          }
+          if (!library.computes(type, name)) {
+            return Stream.of(ANY);
+          }
+          List<JavaType> inputs =
+              Stream.concat(handedOut(type, name), given(others, call)).toList();
+          // In collect(toMap(x -> ...)), the elements come from the call further out.
+          Stream<JavaType> outer =
+              isStatic(call) && others.stream().allMatch(Expression::isFunction)
+                  ? orAny(passedTo(call.expression(), method))
+                  : Stream.empty();
+          return Stream.of(Stream.of(holding(inputs)), inputs.stream(), outer)
+              .flatMap(each -> each);
+        });
   }
 
   private static Stream<JavaType> passedBy(MethodSymbol callee, int index, JavaType receiver) {
@@ -264,11 +259,10 @@ final class PossibleTypes {
         function.symbol().stream()
             .flatMap(TypeSymbol::allMethods)
             .filter(method -> method.declaration().body().isEmpty())
-            .flatMap(
-                method ->
-                    method
-                        .parameterTypes()
-                        .map(type -> TypeArguments.seenFrom(function, method.owner(), type))));
+            .flatMap(method ->
+                method
+                    .parameterTypes()
+                    .map(type -> TypeArguments.seenFrom(function, method.owner(), type))));
   }
 
   private List<JavaType> receivers(TypedExpression call) {
@@ -306,15 +300,14 @@ final class PossibleTypes {
 
   private Stream<JavaType> resultsOf(TypedExpression call, String name) {
     return receivers(call).stream()
-        .flatMap(
-            type -> {
-              List<MethodSymbol> callees = calleesOn(type, call);
-              return callees.isEmpty()
-                  ? resultsOfLibrary(type, call, name)
-                  : callees.stream()
-                      .map(it -> TypeArguments.seenFrom(type, it.owner(), it.returnType()))
-                      .map(result -> result.isVariable() ? classAskedBy(call).orElse(ANY) : result);
-            });
+        .flatMap(type -> {
+          List<MethodSymbol> callees = calleesOn(type, call);
+          return callees.isEmpty()
+              ? resultsOfLibrary(type, call, name)
+              : callees.stream()
+                  .map(it -> TypeArguments.seenFrom(type, it.owner(), it.returnType()))
+                  .map(result -> result.isVariable() ? classAskedBy(call).orElse(ANY) : result);
+        });
   }
 
   private Stream<JavaType> resultsOfLibrary(JavaType type, TypedExpression call, String name) {
@@ -341,11 +334,10 @@ final class PossibleTypes {
   /** Returns the class that a call such as {@code unwrap(Session.class)} asks for. */
   private static Optional<JavaType> classAskedBy(TypedExpression call) {
     return call.expression().arguments().stream()
-        .flatMap(
-            argument ->
-                argument instanceof Expression.ClassLiteral asked
-                    ? Stream.of(call.in().resolve(asked.type()))
-                    : Stream.empty())
+        .flatMap(argument ->
+            argument instanceof Expression.ClassLiteral asked
+                ? Stream.of(call.in().resolve(asked.type()))
+                : Stream.empty())
         .findFirst();
   }
 
@@ -369,17 +361,16 @@ final class PossibleTypes {
   private Stream<JavaType> given(List<Expression> arguments, TypedExpression call) {
     return arguments.stream()
         .map(call::part)
-        .flatMap(
-            argument -> {
-              if (argument.expression() instanceof Expression.MethodReference reference) {
-                return reference.name().equals("new")
-                    ? receivers(argument).stream()
-                    : resultsOf(argument, reference.name());
-              }
-              return argument.expression() instanceof Expression.Lambda
-                  ? StepBack.toResults(argument).stream().flatMap(it -> typesOf(it).stream())
-                  : typesOf(argument).stream();
-            })
+        .flatMap(argument -> {
+          if (argument.expression() instanceof Expression.MethodReference reference) {
+            return reference.name().equals("new")
+                ? receivers(argument).stream()
+                : resultsOf(argument, reference.name());
+          }
+          return argument.expression() instanceof Expression.Lambda
+              ? StepBack.toResults(argument).stream().flatMap(it -> typesOf(it).stream())
+              : typesOf(argument).stream();
+        })
         .flatMap(PossibleTypes::within)
         .distinct();
   }

@@ -32,11 +32,10 @@ final class QueryMethods {
           && own.get().lineage().stream()
               .flatMap(owner -> owner.declaredMethods(method -> method.name().equals(name)))
               .map(MethodSymbol::declaration)
-              .noneMatch(
-                  method ->
-                      method.body().isPresent()
-                          || method.hasAnnotation("Modifying")
-                          || method.hasAnnotation("Procedure"));
+              .noneMatch(method ->
+                  method.body().isPresent()
+                      || method.hasAnnotation("Modifying")
+                      || method.hasAnnotation("Procedure"));
     }
     List<CallRule> rows = rowsOf(type, name, catalogue).toList();
     return (!rows.isEmpty() && rows.stream().allMatch(row -> row.onlyReads() || row.isInert()))

@@ -57,10 +57,9 @@ public record RequestKeys(Draft draft) {
             draft
                 .body()
                 .flatMap(body -> inBody(body, call))
-                .map(
-                    key ->
-                        IdempotencyKey.of("the field '" + key.name() + "'", key.value(), call)
-                            .agreedIf(isAgreed(key.name(), call)))
+                .map(key ->
+                    IdempotencyKey.of("the field '" + key.name() + "'", key.value(), call)
+                        .agreedIf(isAgreed(key.name(), call)))
                 .stream())
         .flatMap(keys -> keys)
         .toList();

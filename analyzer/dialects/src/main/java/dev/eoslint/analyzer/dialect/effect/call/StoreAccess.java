@@ -95,10 +95,8 @@ public record StoreAccess(
       if (StoreClient.ofDocuments(invocation) == StoreClient.MONGODB && !outcome.isWaiting()) {
         judged
             .rejection()
-            .ifPresent(
-                how ->
-                    UncheckedInserts.note(
-                        how, store(), draft.name().stream().toList(), invocation));
+            .ifPresent(how ->
+                UncheckedInserts.note(how, store(), draft.name().stream().toList(), invocation));
       }
       WriteDetails details =
           draft.has(Draft.Mark.MOVES)
@@ -127,13 +125,12 @@ public record StoreAccess(
   public void putsValue(List<AbstractValue> keys) {
     entryAt(keys)
         .filter(any -> Set.of("set", "put").contains(invocation.method()))
-        .ifPresent(
-            entry ->
-                outcome.sets(
-                    Map.of(
-                        entry,
-                        StoredConstants.of(
-                            invocation.argumentOrOpaque(keys.size()), invocation.state()))));
+        .ifPresent(entry ->
+            outcome.sets(
+                Map.of(
+                    entry,
+                    StoredConstants.of(
+                        invocation.argumentOrOpaque(keys.size()), invocation.state()))));
   }
 
   /**

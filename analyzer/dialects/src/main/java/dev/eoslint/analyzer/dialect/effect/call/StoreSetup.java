@@ -141,11 +141,10 @@ public final class StoreSetup implements CallObserver {
     return Stream.of(
             "org.springframework.boot:spring-boot-starter-data-",
             "org.springframework.data:spring-data-")
-        .flatMap(
-            prefix ->
-                module.dependencies().artifacts().stream()
-                    .filter(artifact -> artifact.startsWith(prefix))
-                    .map(artifact -> artifact.substring(prefix.length()).split("-", -1)[0]));
+        .flatMap(prefix ->
+            module.dependencies().artifacts().stream()
+                .filter(artifact -> artifact.startsWith(prefix))
+                .map(artifact -> artifact.substring(prefix.length()).split("-", -1)[0]));
   }
 
   private boolean hasUnseenSettings() {

@@ -39,11 +39,8 @@ public record CallRule(Set<String> methods, List<RowStep> steps) {
     return acts()
         && steps.stream()
             .map(RowStep::kind)
-            .allMatch(
-                kind ->
-                    kind.isDescription()
-                        || kind == RowStep.Kind.ASKS
-                        || kind == RowStep.Kind.READS);
+            .allMatch(kind ->
+                kind.isDescription() || kind == RowStep.Kind.ASKS || kind == RowStep.Kind.READS);
   }
 
   /** Returns whether a call reaches another system. */
@@ -58,10 +55,9 @@ public record CallRule(Set<String> methods, List<RowStep> steps) {
    */
   boolean coversByPrefix(String method) {
     return methods.stream()
-        .anyMatch(
-            name ->
-                name.length() > 1
-                    && name.endsWith(ANY_OTHER)
-                    && method.startsWith(name.substring(0, name.length() - 1)));
+        .anyMatch(name ->
+            name.length() > 1
+                && name.endsWith(ANY_OTHER)
+                && method.startsWith(name.substring(0, name.length() - 1)));
   }
 }

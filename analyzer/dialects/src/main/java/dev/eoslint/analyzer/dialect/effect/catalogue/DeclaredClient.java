@@ -81,10 +81,8 @@ public record DeclaredClient(
   List<CallRule> rules() {
     List<CallRule> rules = new ArrayList<>();
     List<RowStep> adding = new ArrayList<>();
-    key.ifPresent(
-        index ->
-            adding.add(
-                new RowStep(RowStep.Kind.KEY, List.of(new RowStep.Operand(index, true)), "")));
+    key.ifPresent(index ->
+        adding.add(new RowStep(RowStep.Kind.KEY, List.of(new RowStep.Operand(index, true)), "")));
     adding.add(step(RowStep.Kind.ADDS, REASON));
     add(rules, adds, adding);
     add(rules, repeats, List.of(step(RowStep.Kind.REPEATS, "")));

@@ -16,11 +16,10 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
   /** Returns whether {@code name} is a word of the text, where a leading star is any beginning. */
   public boolean lists(String name) {
     return Arrays.stream(text.split(" "))
-        .anyMatch(
-            word ->
-                (word.length() > 1 && word.startsWith("*"))
-                    ? name.endsWith(word.substring(1))
-                    : name.equals(word));
+        .anyMatch(word ->
+            (word.length() > 1 && word.startsWith("*"))
+                ? name.endsWith(word.substring(1))
+                : name.equals(word));
   }
 
   /**

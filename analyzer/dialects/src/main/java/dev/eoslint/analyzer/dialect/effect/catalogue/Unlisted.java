@@ -36,10 +36,9 @@ public enum Unlisted {
     }
     boolean onlyData =
         rules
-            .filter(
-                known ->
-                    known.receiver() == Receiver.REQUEST
-                        && known.rules().stream().noneMatch(CallRule::acts))
+            .filter(known ->
+                known.receiver() == Receiver.REQUEST
+                    && known.rules().stream().noneMatch(CallRule::acts))
             .isPresent();
     return onlyData ? HARMLESS : DOUBTFUL;
   }

@@ -29,10 +29,9 @@ final class CachedLookups {
 
   private static boolean cachesAll(MethodSymbol method) {
     return method.declaration().annotations().stream()
-        .anyMatch(
-            annotation ->
-                annotation.simpleName().equals("Cacheable")
-                    && annotation.member("unless").isEmpty()
-                    && annotation.member("condition").isEmpty());
+        .anyMatch(annotation ->
+            annotation.simpleName().equals("Cacheable")
+                && annotation.member("unless").isEmpty()
+                && annotation.member("condition").isEmpty());
   }
 }

@@ -114,11 +114,10 @@ public final class Checks {
     return guardsOf(call).stream()
         .filter(guard -> !guard.found().orElse(true))
         .map(Guard::check)
-        .filter(
-            check ->
-                check.kind() == Check.Kind.LOOKUP
-                    && check.column().isEmpty()
-                    && table.is(check.store()))
+        .filter(check ->
+            check.kind() == Check.Kind.LOOKUP
+                && check.column().isEmpty()
+                && table.is(check.store()))
         .findFirst();
   }
 
@@ -149,9 +148,8 @@ public final class Checks {
     return answers.stream()
         .flatMap(answer -> answer.decisions().entrySet().stream())
         .sorted(Map.Entry.comparingByKey())
-        .map(
-            it ->
-                new Guard(progress.check, it.getKey(), it.getValue().taken(), it.getValue().yes()));
+        .map(it ->
+            new Guard(progress.check, it.getKey(), it.getValue().taken(), it.getValue().yes()));
   }
 
   private static Stream<Guard> filters(Invocation invocation) {
@@ -161,10 +159,9 @@ public final class Checks {
     invocation.frame().iterations().forEach(loop -> sources.addAll(loop.sources()));
     return sources.stream()
         .flatMap(source -> state.statuses(source, FilteredElements.class).stream())
-        .flatMap(
-            filtered ->
-                among(filtered.questions(), state).stream()
-                    .map(check -> new Guard(check, filtered.filter(), true, filtered.yes())));
+        .flatMap(filtered ->
+            among(filtered.questions(), state).stream()
+                .map(check -> new Guard(check, filtered.filter(), true, filtered.yes())));
   }
 
   /** A condition on a column depends on the row too, but only the column decides it. */
@@ -172,11 +169,10 @@ public final class Checks {
     return guard.check().column().isEmpty()
         && guard.found().isEmpty()
         && all.stream()
-            .anyMatch(
-                other ->
-                    other.check().column().isPresent()
-                        && other.condition().equals(guard.condition())
-                        && other.check().readsSameRowAs(guard.check()));
+            .anyMatch(other ->
+                other.check().column().isPresent()
+                    && other.condition().equals(guard.condition())
+                    && other.check().readsSameRowAs(guard.check()));
   }
 
   private static Stream<Progress> progress(State state) {

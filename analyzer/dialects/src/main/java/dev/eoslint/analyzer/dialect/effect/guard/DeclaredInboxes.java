@@ -41,15 +41,13 @@ public final class DeclaredInboxes {
    */
   public static boolean surround(Frame frame) {
     return frame.entered().stream()
-        .anyMatch(
-            method ->
-                method
-                    .annotationsWithOwner()
-                    .anyMatch(
-                        each ->
-                            isUnreadInbox(each, method)
-                                || (IdempotencyNames.isInbox(each.simpleName())
-                                    && hasUnfollowedAspect(frame))));
+        .anyMatch(method ->
+            method
+                .annotationsWithOwner()
+                .anyMatch(each ->
+                    isUnreadInbox(each, method)
+                        || (IdempotencyNames.isInbox(each.simpleName())
+                            && hasUnfollowedAspect(frame))));
   }
 
   private static boolean hasUnfollowedAspect(Frame frame) {

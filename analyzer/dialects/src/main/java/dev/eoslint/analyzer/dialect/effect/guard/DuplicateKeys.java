@@ -83,22 +83,20 @@ public final class DuplicateKeys {
         .filter(fits)
         .filter(LibraryName.DUPLICATE_KEY_EXCEPTION::matches)
         .min(String::compareTo)
-        .or(
-            () ->
-                Stream.of("java.sql.SQLException", "SQLException")
-                    .filter(write.frame().handled()::contains)
-                    .findFirst()
-                    .filter(any -> KafkaTransactions.surround(write) && testsErrorCode(write)));
+        .or(() ->
+            Stream.of("java.sql.SQLException", "SQLException")
+                .filter(write.frame().handled()::contains)
+                .findFirst()
+                .filter(any -> KafkaTransactions.surround(write) && testsErrorCode(write)));
   }
 
   /** Some drivers, such as PostgreSQL's, tell a duplicate only by the code of the exception. */
   private static boolean testsErrorCode(Invocation write) {
     return CallStack.around(write.site(), write.frame()).stream()
-        .anyMatch(
-            level ->
-                Syntax.handlersAround(level.call(), level.method())
-                    .anyMatch(
-                        handler -> namesErrorCode(handler.body(), level.method().owner(), write)));
+        .anyMatch(level ->
+            Syntax.handlersAround(level.call(), level.method())
+                .anyMatch(
+                    handler -> namesErrorCode(handler.body(), level.method().owner(), write)));
   }
 
   /** The handler may leave the test to a helper, such as {@code isDuplicate(e)}. */

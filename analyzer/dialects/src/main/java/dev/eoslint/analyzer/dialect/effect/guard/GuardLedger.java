@@ -140,9 +140,8 @@ public final class GuardLedger {
     return () ->
         rejected
             || guards.stream()
-                .anyMatch(
-                    guard ->
-                        evidence(guard, frame).filter(IdempotencyEvidence::accepted).isPresent());
+                .anyMatch(guard ->
+                    evidence(guard, frame).filter(IdempotencyEvidence::accepted).isPresent());
   }
 
   void addUntracedKey(Invocation write) {
@@ -220,12 +219,11 @@ public final class GuardLedger {
       DuplicateKeys.branch(Check.of(Check.Kind.CLAIM, call, store, insert), insert);
       return;
     } else if (Checks.guardsOf(insert).stream()
-        .anyMatch(
-            guard ->
-                write.reverses(guard)
-                    || (guard.found().isEmpty()
-                        && guard.check().column().isEmpty()
-                        && store.is(guard.check().store())))) {
+        .anyMatch(guard ->
+            write.reverses(guard)
+                || (guard.found().isEmpty()
+                    && guard.check().column().isEmpty()
+                    && store.is(guard.check().store())))) {
       // A retry skips the insert, so the constraint is never violated.
       return;
     }
@@ -240,12 +238,10 @@ public final class GuardLedger {
     insert.state().addFact(new Barrier(evidence));
     if (store.isRelational()) {
       UnitOfWork.around(insert.frame())
-          .ifPresent(
-              unit ->
-                  rolledBackBy.putIfAbsent(
-                      unit,
-                      new Rollback(
-                          evidence, OptionalBranches.around(insert.site(), insert.frame()))));
+          .ifPresent(unit ->
+              rolledBackBy.putIfAbsent(
+                  unit,
+                  new Rollback(evidence, OptionalBranches.around(insert.site(), insert.frame()))));
     }
   }
 
@@ -282,16 +278,12 @@ public final class GuardLedger {
       unit.map(rolledBackBy::get)
           .map(rollback -> rollback.of(site, frame))
           .ifPresent(evidence::add);
-      guards.forEach(
-          guard ->
-              evidence(guard, frame)
-                  .map(found -> covering(found, guard, optional, unmarked))
-                  .map(
-                      found ->
-                          commitsLater(guard.check(), domain, frame)
-                              ? found.withoutGrounds()
-                              : found)
-                  .ifPresent(evidence::add));
+      guards.forEach(guard ->
+          evidence(guard, frame)
+              .map(found -> covering(found, guard, optional, unmarked))
+              .map(found ->
+                  commitsLater(guard.check(), domain, frame) ? found.withoutGrounds() : found)
+              .ifPresent(evidence::add));
       return List.copyOf(evidence);
     };
   }
@@ -416,11 +408,10 @@ public final class GuardLedger {
     return field.column().isPresent()
         && entry.write.column().isEmpty()
         && entry.guards.stream()
-            .anyMatch(
-                guard ->
-                    guard.check().column().isEmpty()
-                        && guard.check().site().equals(field.site())
-                        && !guard.found().orElse(true));
+            .anyMatch(guard ->
+                guard.check().column().isEmpty()
+                    && guard.check().site().equals(field.site())
+                    && !guard.found().orElse(true));
   }
 
   private boolean isUntraced(Check check) {

@@ -28,13 +28,12 @@ public final class OptionalBranches {
    */
   static List<Site> around(Site call, Frame frame) {
     return CallStack.around(call, frame).stream()
-        .flatMap(
-            level ->
-                level.statement() instanceof Statement.If branch
-                    ? Stream.concat(Stream.of(branch.whenTrue()), branch.whenFalse().stream())
-                        .map(Statement::site)
-                        .filter(arm -> arm.contains(level.call()))
-                    : Stream.empty())
+        .flatMap(level ->
+            level.statement() instanceof Statement.If branch
+                ? Stream.concat(Stream.of(branch.whenTrue()), branch.whenFalse().stream())
+                    .map(Statement::site)
+                    .filter(arm -> arm.contains(level.call()))
+                : Stream.empty())
         .toList();
   }
 
@@ -46,26 +45,24 @@ public final class OptionalBranches {
     // The effect may be in the same branch, or under another test of the same thing.
     Set<String> testedAgain =
         CallStack.around(effect, atEffect).stream()
-            .flatMap(
-                level ->
-                    level.statement() instanceof Statement.If branch
-                        ? calledIn(branch.condition())
-                        : Stream.empty())
+            .flatMap(level ->
+                level.statement() instanceof Statement.If branch
+                    ? calledIn(branch.condition())
+                    : Stream.empty())
             .collect(Collectors.toSet());
     // A lookup that demands its row, as that of a cart, is there for its own branch whatever that
     // tests.
     return CallStack.around(check, atCheck).stream()
-        .anyMatch(
-            level ->
-                level.statement() instanceof Statement.If branch
-                    && branch.whenFalse().isEmpty()
-                    && branch.whenTrue().site().contains(level.call())
-                    && !returnsAnswer(branch)
-                    && ((requiresRow
-                            && CallStack.around(effect, atEffect).stream()
-                                .noneMatch(outer -> branch.site().contains(outer.call())))
-                        || asksParameter(branch.condition(), level))
-                    && calledIn(branch.condition()).noneMatch(testedAgain::contains));
+        .anyMatch(level ->
+            level.statement() instanceof Statement.If branch
+                && branch.whenFalse().isEmpty()
+                && branch.whenTrue().site().contains(level.call())
+                && !returnsAnswer(branch)
+                && ((requiresRow
+                        && CallStack.around(effect, atEffect).stream()
+                            .noneMatch(outer -> branch.site().contains(outer.call())))
+                    || asksParameter(branch.condition(), level))
+                && calledIn(branch.condition()).noneMatch(testedAgain::contains));
   }
 
   /**
@@ -80,11 +77,8 @@ public final class OptionalBranches {
   private static boolean followsPresenceTestOfArgument(Site call, Frame frame) {
     Set<String> keys =
         Syntax.argumentsAt(call, frame)
-            .flatMap(
-                key ->
-                    key instanceof Expression.Binary
-                        ? Syntax.partsOf(key).stream()
-                        : Stream.of(key))
+            .flatMap(key ->
+                key instanceof Expression.Binary ? Syntax.partsOf(key).stream() : Stream.of(key))
             .flatMap(key -> nameOf(key).stream())
             .collect(Collectors.toSet());
     return Syntax.methodAround(call, frame).stream()
@@ -98,21 +92,19 @@ public final class OptionalBranches {
 
   private static boolean rejectsRecord(Expression test, Frame frame) {
     return CallStack.around(test.site(), frame).stream()
-        .anyMatch(
-            level ->
-                level.statement() instanceof Statement.If branch
-                    && branch.condition().equals(test)
-                    && Syntax.alwaysThrows(branch.whenTrue()));
+        .anyMatch(level ->
+            level.statement() instanceof Statement.If branch
+                && branch.condition().equals(test)
+                && Syntax.alwaysThrows(branch.whenTrue()));
   }
 
   private static Stream<Expression> testedForPresence(Expression test) {
     if (test instanceof Expression.Binary comparison) {
       List<Expression> sides = List.of(comparison.left(), comparison.right());
       return sides.stream()
-              .anyMatch(
-                  side ->
-                      side instanceof Expression.Literal literal
-                          && literal.kind() == Expression.LiteralKind.NULL)
+              .anyMatch(side ->
+                  side instanceof Expression.Literal literal
+                      && literal.kind() == Expression.LiteralKind.NULL)
           ? sides.stream()
           : Stream.empty();
     }
@@ -136,15 +128,14 @@ public final class OptionalBranches {
     List<Expression> parts = Syntax.partsOf(condition);
     return parts.stream().flatMap(OptionalBranches::testedForPresence).findAny().isEmpty()
         && parts.stream()
-            .anyMatch(
-                part ->
-                    part instanceof Expression.Call getter
-                        && level
-                            .method()
-                            .part(getter)
-                            .receiver()
-                            .filter(TypedExpression::isParameter)
-                            .isPresent());
+            .anyMatch(part ->
+                part instanceof Expression.Call getter
+                    && level
+                        .method()
+                        .part(getter)
+                        .receiver()
+                        .filter(TypedExpression::isParameter)
+                        .isPresent());
   }
 
   private static Stream<String> calledIn(Expression condition) {

@@ -53,10 +53,8 @@ final class SkippedMarks {
             && writes.containsKey(check)
             && !made.contains(new Marked(check))
             && writes.getOrDefault(check, Set.of()).stream()
-                .allMatch(
-                    calls ->
-                        failed.stream()
-                            .anyMatch(block -> calls.stream().anyMatch(block::contains)));
+                .allMatch(calls ->
+                    failed.stream().anyMatch(block -> calls.stream().anyMatch(block::contains)));
   }
 
   private static Stream<Site> tryBlockOf(Site handler, Frame frame) {

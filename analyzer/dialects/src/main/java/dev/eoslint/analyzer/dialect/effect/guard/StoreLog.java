@@ -48,10 +48,9 @@ public final class StoreLog implements CallObserver {
         check,
         check
             .column()
-            .filter(
-                name ->
-                    name.chars().allMatch(Character::isJavaIdentifierPart)
-                        && Character.isLetter(name.charAt(0)))
+            .filter(name ->
+                name.chars().allMatch(Character::isJavaIdentifierPart)
+                    && Character.isLetter(name.charAt(0)))
             .orElse(""),
         result,
         call);
@@ -138,11 +137,10 @@ public final class StoreLog implements CallObserver {
     write
         .engine()
         .semantics(StoreLog.class)
-        .forEach(
-            log -> {
-              log.ledger.addPartlyChanged(query);
-              log.facts.trace().meanings().leavesRowsOf(query.site());
-            });
+        .forEach(log -> {
+          log.ledger.addPartlyChanged(query);
+          log.facts.trace().meanings().leavesRowsOf(query.site());
+        });
   }
 
   /** Says that {@code save} gives an id to a new entity whose ids are generated. */

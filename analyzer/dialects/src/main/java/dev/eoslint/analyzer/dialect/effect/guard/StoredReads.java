@@ -34,15 +34,13 @@ public record StoredReads() implements CallObserver, FlowTracker {
     return call.argument(0)
         .filter(any -> call.method().startsWith("get"))
         .flatMap(AbstractValue::text)
-        .flatMap(
-            field ->
-                Checks.among(result.sources(), call.state()).stream()
-                    .reduce((earlier, later) -> later)
-                    .filter(row -> !row.store().isRelational())
-                    .map(row -> row.ofColumn(field, Check.Kind.LOOKUP)))
-        .map(
-            column ->
-                result.withSources(Set.of(call.state().addFact(new Computed.Operand(column)))))
+        .flatMap(field ->
+            Checks.among(result.sources(), call.state()).stream()
+                .reduce((earlier, later) -> later)
+                .filter(row -> !row.store().isRelational())
+                .map(row -> row.ofColumn(field, Check.Kind.LOOKUP)))
+        .map(column ->
+            result.withSources(Set.of(call.state().addFact(new Computed.Operand(column)))))
         .orElse(result);
   }
 
@@ -82,14 +80,12 @@ public record StoredReads() implements CallObserver, FlowTracker {
     State state = write.state();
     return fields.entrySet().stream()
         .filter(field -> !IdempotencyNames.isBookkeeping(field.getKey()))
-        .filter(
-            field ->
-                Computed.operandsOf(List.of(field.getValue()), state)
-                    .anyMatch(
-                        read ->
-                            !read.store().isRelational()
-                                && read.column().equals(Optional.of(field.getKey()))
-                                && !isOfOtherKey(read, write)))
+        .filter(field ->
+            Computed.operandsOf(List.of(field.getValue()), state)
+                .anyMatch(read ->
+                    !read.store().isRelational()
+                        && read.column().equals(Optional.of(field.getKey()))
+                        && !isOfOtherKey(read, write)))
         .findFirst()
         .map(field -> "'" + field.getKey() + "'");
   }
@@ -107,19 +103,17 @@ public record StoredReads() implements CallObserver, FlowTracker {
         Syntax.argumentsAt(call, frame)
             .limit(1)
             .flatMap(first -> Syntax.partsOf(first).stream())
-            .flatMap(
-                part ->
-                    Syntax.initialiserOf(part, frame)
-                        .map(Syntax::partsOf)
-                        .orElse(List.of(part))
-                        .stream());
+            .flatMap(part ->
+                Syntax.initialiserOf(part, frame)
+                    .map(Syntax::partsOf)
+                    .orElse(List.of(part))
+                    .stream());
     return Stream.concat(
             Syntax.receiverAt(call, frame).flatMap(Expression::variableName).stream(),
-            key.flatMap(
-                part ->
-                    part instanceof Expression.Call getter && getter.arguments().isEmpty()
-                        ? Stream.of(getter.name())
-                        : part.simpleName().stream()))
+            key.flatMap(part ->
+                part instanceof Expression.Call getter && getter.arguments().isEmpty()
+                    ? Stream.of(getter.name())
+                    : part.simpleName().stream()))
         .collect(Collectors.toSet());
   }
 }

@@ -29,12 +29,9 @@ record ApiOperation(
     Draft draft = Draft.empty();
     draft.verb(CallObjects.constant(verb));
     draft.url(CallObjects.constant(path));
-    keyHeader.ifPresent(
-        key ->
-            draft.header(
-                CallObjects.constant(key.name()),
-                call.argumentOrOpaque(key.argument()),
-                call.site()));
+    keyHeader.ifPresent(key ->
+        draft.header(
+            CallObjects.constant(key.name()), call.argumentOrOpaque(key.argument()), call.site()));
     CallObjects objects = new CallObjects(call);
     for (AbstractValue argument : call.arguments()) {
       if (objects.mapOf(argument).isPresent()) {
@@ -46,15 +43,14 @@ record ApiOperation(
     }
     keyField
         .filter(any -> draft.body().isEmpty())
-        .ifPresent(
-            key ->
-                new RequestKeys(draft)
-                    .key(
-                        "the field '%s'".formatted(key.name()),
-                        BuiltBodies.isBuiltInView(key.argument(), call)
-                            ? new AbstractValue.Null()
-                            : AbstractValue.opaque(),
-                        call.site()));
+        .ifPresent(key ->
+            new RequestKeys(draft)
+                .key(
+                    "the field '%s'".formatted(key.name()),
+                    BuiltBodies.isBuiltInView(key.argument(), call)
+                        ? new AbstractValue.Null()
+                        : AbstractValue.opaque(),
+                    call.site()));
     // The application can also give the key to the ApiClient, as a default header.
     if (!draft.hasKey() && draft.body().isEmpty()) {
       draft.mark(Draft.Mark.UNKNOWN_HEADERS);

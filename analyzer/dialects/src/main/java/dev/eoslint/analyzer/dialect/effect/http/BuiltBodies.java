@@ -70,11 +70,10 @@ final class BuiltBodies {
     return in.part(call)
         .callees()
         .only()
-        .filter(
-            helper ->
-                helper.declaration().body().isPresent()
-                    && StepBack.toResults(helper).stream()
-                        .allMatch(value -> startsEmpty(value.expression(), helper, depth)))
+        .filter(helper ->
+            helper.declaration().body().isPresent()
+                && StepBack.toResults(helper).stream()
+                    .allMatch(value -> startsEmpty(value.expression(), helper, depth)))
         .isPresent();
   }
 
@@ -83,9 +82,8 @@ final class BuiltBodies {
     return in.find(Expression.Call.class)
         .filter(call -> !Reporting.isReport(call.name()))
         .flatMap(call -> call.arguments().stream())
-        .anyMatch(
-            given ->
-                given.site().compareTo(body.site()) < 0
-                    && in.part(given).variable().equals(in.part(body).variable()));
+        .anyMatch(given ->
+            given.site().compareTo(body.site()) < 0
+                && in.part(given).variable().equals(in.part(body).variable()));
   }
 }

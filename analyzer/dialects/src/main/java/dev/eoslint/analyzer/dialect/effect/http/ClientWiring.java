@@ -139,13 +139,12 @@ final class ClientWiring {
   }
 
   private boolean mayRegister(Stream<TypedExpression> calls) {
-    return calls.anyMatch(
-        call ->
-            call.ownCallees().stream().anyMatch(this::mayRegister)
-                || call.receiver()
-                    .filter(scope -> scope.types().any(interceptor::mayBePartOf))
-                    .isPresent()
-                || (isRegistration(call) && call.arguments().anyMatch(this::mayHold)));
+    return calls.anyMatch(call ->
+        call.ownCallees().stream().anyMatch(this::mayRegister)
+            || call.receiver()
+                .filter(scope -> scope.types().any(interceptor::mayBePartOf))
+                .isPresent()
+            || (isRegistration(call) && call.arguments().anyMatch(this::mayHold)));
   }
 
   private static boolean isRegistration(TypedExpression call) {
@@ -204,10 +203,8 @@ final class ClientWiring {
             ? use.method().stream().flatMap(method -> method.partsOf(Expression.Call.class))
             : Stream.of(variable.owner(), use.in())
                 .distinct()
-                .flatMap(
-                    type ->
-                        type.find(Expression.Call.class)
-                            .map(call -> new TypedExpression(call, type)));
+                .flatMap(type ->
+                    type.find(Expression.Call.class).map(call -> new TypedExpression(call, type)));
     return calls.anyMatch(call -> maySetUp(call, variable));
   }
 
@@ -266,17 +263,14 @@ final class ClientWiring {
   /** Spring Boot applies each customizer to the builders that it injects. */
   private boolean mayBeCustomized() {
     return Stream.of("RestClientCustomizer", "RestTemplateCustomizer", "WebClientCustomizer")
-        .anyMatch(
-            name ->
-                BeanAddress.beansOf(name, project).anyMatch(this::mayBeMadeBy)
-                    || project
-                        .typesMentioning(name)
-                        .filter(
-                            type ->
-                                type.allSuperTypes()
-                                    .anyMatch(parent -> parent.simpleName().equals(name)))
-                        .flatMap(TypeSymbol::declaredMethods)
-                        .anyMatch(this::mayRegister));
+        .anyMatch(name ->
+            BeanAddress.beansOf(name, project).anyMatch(this::mayBeMadeBy)
+                || project
+                    .typesMentioning(name)
+                    .filter(type ->
+                        type.allSuperTypes().anyMatch(parent -> parent.simpleName().equals(name)))
+                    .flatMap(TypeSymbol::declaredMethods)
+                    .anyMatch(this::mayRegister));
   }
 
   /** Any class that gets a {@code RestTemplate} can add to its interceptors. */
@@ -301,10 +295,9 @@ final class ClientWiring {
     return template
         .variable()
         .flatMap(VariableSymbol::initializer)
-        .filter(
-            value ->
-                value.expression() instanceof Expression.Creation
-                    || value.expression().isCallOf("build"))
+        .filter(value ->
+            value.expression() instanceof Expression.Creation
+                || value.expression().isCallOf("build"))
         .isPresent();
   }
 }

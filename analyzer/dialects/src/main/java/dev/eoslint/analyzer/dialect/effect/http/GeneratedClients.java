@@ -68,23 +68,19 @@ public final class GeneratedClients implements ThirdPartySemantics {
     Optional<AbstractValue> sent =
         type
             .symbol()
-            .or(
-                () ->
-                    Guess.GENERATED_API_TYPE.matches(type.simpleName())
-                        ? type.generated()
-                        : Optional.empty())
+            .or(() ->
+                Guess.GENERATED_API_TYPE.matches(type.simpleName())
+                    ? type.generated()
+                    : Optional.empty())
             .stream()
-            .flatMap(
-                client ->
-                    client.methods(invocation.method(), invocation.arguments().size()).stream())
-            .flatMap(
-                method ->
-                    generated
-                        .of(method)
-                        .map(
-                            operation ->
-                                clients.send(request(operation, invocation), method, invocation))
-                        .stream())
+            .flatMap(client ->
+                client.methods(invocation.method(), invocation.arguments().size()).stream())
+            .flatMap(method ->
+                generated
+                    .of(method)
+                    .map(operation ->
+                        clients.send(request(operation, invocation), method, invocation))
+                    .stream())
             .findFirst();
     if (sent.isPresent() || type.symbol().isPresent()) {
       return sent;
@@ -113,14 +109,12 @@ public final class GeneratedClients implements ThirdPartySemantics {
       // Without the specification, any argument could be the header for a key that the code names.
       return Optional.of(operation)
           .filter(name -> !call.state().allStatuses(Asked.class).contains(asked))
-          .filter(
-              name ->
-                  !call.arguments().isEmpty() && !Guess.CLIENT_SETUP_METHOD.matches(call.method()))
+          .filter(name ->
+              !call.arguments().isEmpty() && !Guess.CLIENT_SETUP_METHOD.matches(call.method()))
           .filter(name -> !clients.catalogue().knows(type.name()))
-          .filter(
-              name ->
-                  RequestKeys.keyedAmong(call.arguments(), call).findAny().isPresent()
-                      || !IdempotencyNames.isKeyNamedIn(call.frame().entered()));
+          .filter(name ->
+              RequestKeys.keyedAmong(call.arguments(), call).findAny().isPresent()
+                  || !IdempotencyNames.isKeyNamedIn(call.frame().entered()));
     } else if (!Guess.SOAP_PORT_TYPE.matches(type.simpleName()) || !usesSoap.get()) {
       return Optional.empty();
     }

@@ -89,11 +89,10 @@ final class GeneratedOperations {
     return IntStream.range(0, types.size())
         .boxed()
         .filter(index -> types.get(index).symbol().isEmpty())
-        .flatMap(
-            index ->
-                TypeProperties.of(types.get(index))
-                    .filter(IdempotencyNames::isKeyField)
-                    .map(name -> new ApiOperation.KeyField(name, index)))
+        .flatMap(index ->
+            TypeProperties.of(types.get(index))
+                .filter(IdempotencyNames::isKeyField)
+                .map(name -> new ApiOperation.KeyField(name, index)))
         .findFirst();
   }
 

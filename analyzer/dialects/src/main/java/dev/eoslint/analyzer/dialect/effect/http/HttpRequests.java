@@ -85,10 +85,8 @@ public final class HttpRequests {
     boolean sets =
         verb.get().equals("PATCH")
             ? namesOf(draft, request)
-                .noneMatch(
-                    name ->
-                        OperationName.of(name).mayAdd()
-                            || Guess.AMOUNT_CHANGING_METHOD.matches(name))
+                .noneMatch(name ->
+                    OperationName.of(name).mayAdd() || Guess.AMOUNT_CHANGING_METHOD.matches(name))
             : draft
                 .call()
                 .filter(
@@ -161,11 +159,10 @@ public final class HttpRequests {
   private static boolean isMislabelled(String verb, Draft draft, Invocation request) {
     return ownNames(draft, request)
         .filter(Guess.AMOUNT_CHANGING_METHOD::matches)
-        .anyMatch(
-            name ->
-                verb.equals("PUT")
-                    || (verb.equals("GET")
-                        && (Words.of(name).size() == 1 || DroppedResults.includes(request))));
+        .anyMatch(name ->
+            verb.equals("PUT")
+                || (verb.equals("GET")
+                    && (Words.of(name).size() == 1 || DroppedResults.includes(request))));
   }
 
   /** Looks at the first and last word of the last segment of the path. */

@@ -85,18 +85,17 @@ public record IgnoredKeys(KeyReceivers receivers, ApplicationModule sender)
     return key.header()
         .filter(header -> !IdempotencyNames.isPrecondition(header))
         .filter(header -> !Declarations.at(request).isKey(header))
-        .flatMap(
-            header ->
-                receivers
-                    .notNamingKeyOf(
-                        new KeyedRequest(
-                            sender,
-                            request.site().file(),
-                            draft.verb().orElseThrow(),
-                            baseOf(draft, request),
-                            draft.url().map(RequestPath::template).orElse(""),
-                            header))
-                    .map(reception -> new Unnamed(key, header, reception)));
+        .flatMap(header ->
+            receivers
+                .notNamingKeyOf(
+                    new KeyedRequest(
+                        sender,
+                        request.site().file(),
+                        draft.verb().orElseThrow(),
+                        baseOf(draft, request),
+                        draft.url().map(RequestPath::template).orElse(""),
+                        header))
+                .map(reception -> new Unnamed(key, header, reception)));
   }
 
   /**

@@ -25,11 +25,10 @@ record Interceptor(TypeSymbol type, Optional<Expression> function) {
   boolean mayBePartOf(JavaType other) {
     return other.symbol().stream()
         .flatMap(symbol -> symbol.lineage().stream())
-        .anyMatch(
-            each ->
-                type.enclosing().anyMatch(each::equals)
-                    || each.equals(type)
-                    || (function.isEmpty() && (type.lineage().contains(each) || isUsedIn(each))));
+        .anyMatch(each ->
+            type.enclosing().anyMatch(each::equals)
+                || each.equals(type)
+                || (function.isEmpty() && (type.lineage().contains(each) || isUsedIn(each))));
   }
 
   private boolean isUsedIn(TypeSymbol user) {

@@ -43,14 +43,9 @@ public record InterfaceClients(
     Optional<TypeSymbol> client =
         invocation
             .type()
-            .flatMap(
-                type ->
-                    type.symbol()
-                        .or(
-                            () ->
-                                invocation.frame().isWatched()
-                                    ? type.generated()
-                                    : Optional.empty()))
+            .flatMap(type ->
+                type.symbol()
+                    .or(() -> invocation.frame().isWatched() ? type.generated() : Optional.empty()))
             .filter(TypeSymbol::isInterface);
     if (client.isEmpty() || invocation.receiver().isEmpty()) {
       return Optional.empty();

@@ -58,11 +58,10 @@ record PutRequests(Draft draft, Invocation request, List<String> names) {
    */
   private boolean namesAction(RequestPath path) {
     return Stream.concat(names.stream(), path.fixedSegments())
-        .anyMatch(
-            name ->
-                Guess.AMOUNT_CHANGING_METHOD.matches(name)
-                    || (OperationName.of(name).mayAdd()
-                        && !OperationName.of(name).hasOnly(Guess.STORING_VERB)));
+        .anyMatch(name ->
+            Guess.AMOUNT_CHANGING_METHOD.matches(name)
+                || (OperationName.of(name).mayAdd()
+                    && !OperationName.of(name).hasOnly(Guess.STORING_VERB)));
   }
 
   private boolean carriesAmount(RequestPath path) {

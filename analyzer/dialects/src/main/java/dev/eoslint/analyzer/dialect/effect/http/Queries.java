@@ -49,10 +49,8 @@ final class Queries {
             .frame()
             .method()
             .map(MethodSymbol::declaration)
-            .filter(
-                method ->
-                    Guess.LOGIN_METHOD.matches(method.name())
-                        && keepsResponse(method, request.site()))
+            .filter(method ->
+                Guess.LOGIN_METHOD.matches(method.name()) && keepsResponse(method, request.site()))
             .isPresent();
   }
 

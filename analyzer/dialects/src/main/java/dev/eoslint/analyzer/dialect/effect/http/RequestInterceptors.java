@@ -95,15 +95,12 @@ public final class RequestInterceptors implements LibrarySemantics {
       invocation
           .argumentOrOpaque(0)
           .text()
-          .filter(
-              name ->
-                  IdempotencyNames.isExplicitKeyHeader(name)
-                      || Declarations.at(invocation).isKeyAnywhere(name))
-          .map(
-              name ->
-                  IdempotencyKey.of(
-                          "the interceptor's header '%s'".formatted(name), key, invocation)
-                      .inHeader(name))
+          .filter(name ->
+              IdempotencyNames.isExplicitKeyHeader(name)
+                  || Declarations.at(invocation).isKeyAnywhere(name))
+          .map(name ->
+              IdempotencyKey.of("the interceptor's header '%s'".formatted(name), key, invocation)
+                  .inHeader(name))
           .ifPresent(recording.get()::add);
     }
     return Optional.empty();

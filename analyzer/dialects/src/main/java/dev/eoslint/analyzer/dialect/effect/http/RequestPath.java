@@ -96,15 +96,14 @@ record RequestPath(Draft draft, State state) {
   private Stream<AbstractValue> variables() {
     String template = url().asValue().display().replace("${", "").split("\\?", 2)[0];
     return draft.urlVariables().stream()
-        .flatMap(
-            given ->
-                Stream.concat(
-                    state.objects(given, ConfigMap.class).stream()
-                        .flatMap(map -> map.entries().entrySet().stream())
-                        .filter(entry -> template.contains("{" + entry.getKey()))
-                        .map(entry -> entry.getValue().value()),
-                    state.objects(given, HeapObject.Sequence.class).stream()
-                        .flatMap(list -> list.elements().stream())
-                        .limit(template.chars().filter(each -> each == '{').count())));
+        .flatMap(given ->
+            Stream.concat(
+                state.objects(given, ConfigMap.class).stream()
+                    .flatMap(map -> map.entries().entrySet().stream())
+                    .filter(entry -> template.contains("{" + entry.getKey()))
+                    .map(entry -> entry.getValue().value()),
+                state.objects(given, HeapObject.Sequence.class).stream()
+                    .flatMap(list -> list.elements().stream())
+                    .limit(template.chars().filter(each -> each == '{').count())));
   }
 }

@@ -163,10 +163,8 @@ public record RequestSteps(
 
   private boolean isMethodReference() {
     return Syntax.expressionsAround(invocation.site(), invocation.frame()).stream()
-        .anyMatch(
-            code ->
-                code instanceof Expression.MethodReference
-                    && code.site().equals(invocation.site()));
+        .anyMatch(code ->
+            code instanceof Expression.MethodReference && code.site().equals(invocation.site()));
   }
 
   private void body(RowStep step) {
@@ -186,9 +184,8 @@ public record RequestSteps(
       objects
           .mapOf(body)
           .map(form -> form.entries().get(Draft.GRANT))
-          .ifPresent(
-              grant ->
-                  draft.header(CallObjects.constant(Draft.GRANT), grant.value(), grant.site()));
+          .ifPresent(grant ->
+              draft.header(CallObjects.constant(Draft.GRANT), grant.value(), grant.site()));
     }
   }
 

@@ -126,9 +126,8 @@ final class Specifications {
             .filter(key -> key.endsWith(".$ref"))
             .map(key -> resolved(key.substring(0, key.lastIndexOf('.')), values));
     return Stream.concat(Stream.of(body), schemas)
-        .flatMap(
-            schema ->
-                below(schema, values).keySet().stream().map(key -> key.substring(schema.length())))
+        .flatMap(schema ->
+            below(schema, values).keySet().stream().map(key -> key.substring(schema.length())))
         .flatMap(key -> Stream.of(key.split("\\.", -1)))
         .filter(IdempotencyNames::isKeyField)
         .findFirst();

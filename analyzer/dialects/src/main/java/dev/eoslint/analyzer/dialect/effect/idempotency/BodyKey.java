@@ -72,13 +72,12 @@ public record BodyKey(String name, AbstractValue value) {
   public static Optional<BodyKey> in(AbstractValue body, Predicate<String> isKey, State state) {
     Optional<BodyKey> labelled =
         filledIn(body, isKey, state)
-            .or(
-                () ->
-                    Label.BODY_KEY
-                        .among(body.sources(), state)
-                        .filter(label -> isKey.test(label.name()))
-                        .map(label -> new BodyKey(label.name(), label.value()))
-                        .findFirst());
+            .or(() ->
+                Label.BODY_KEY
+                    .among(body.sources(), state)
+                    .filter(label -> isKey.test(label.name()))
+                    .map(label -> new BodyKey(label.name(), label.value()))
+                    .findFirst());
     AbstractValue unseen = AbstractValue.derivedFrom(Sources.of(body, state));
     if (labelled.isPresent()) {
       return labelled;
@@ -99,9 +98,8 @@ public record BodyKey(String name, AbstractValue value) {
   private static Optional<BodyKey> inObject(HeapObject object, Predicate<String> isKey) {
     if (object instanceof Instance instance) {
       return fieldName(instance.type(), isKey)
-          .map(
-              name ->
-                  new BodyKey(name, instance.fields().getOrDefault(name, AbstractValue.opaque())));
+          .map(name ->
+              new BodyKey(name, instance.fields().getOrDefault(name, AbstractValue.opaque())));
     } else if (object instanceof ConfigMap map) {
       return map.entries().entrySet().stream()
           .filter(entry -> isKey.test(entry.getKey()))

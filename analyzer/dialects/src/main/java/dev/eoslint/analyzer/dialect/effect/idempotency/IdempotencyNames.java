@@ -66,11 +66,10 @@ public final class IdempotencyNames {
   public static boolean isKeyUsedIn(List<MethodSymbol> methods) {
     return methods.stream()
         .flatMap(method -> method.find(Expression.class))
-        .flatMap(
-            code ->
-                code instanceof Expression.Call call
-                    ? Stream.of(call.name())
-                    : code.simpleName().stream())
+        .flatMap(code ->
+            code instanceof Expression.Call call
+                ? Stream.of(call.name())
+                : code.simpleName().stream())
         .anyMatch(Guess.KEY_IN_CODE::matches);
   }
 

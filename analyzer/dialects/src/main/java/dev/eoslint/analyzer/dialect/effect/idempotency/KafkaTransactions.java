@@ -34,23 +34,21 @@ public final class KafkaTransactions {
   public static boolean surround(State state, Frame frame) {
     boolean begun = OpenTransactions.mayBeOpen(state);
     return Stream.of(frame, frame.onWaitingThread())
-        .anyMatch(
-            each ->
-                each.isIn(ScopeFact.class)
-                    || each.isIn(Topology.class)
-                    || each.isIn(EvidentScope.class)
-                    || (begun && !open(state, each).isEmpty()));
+        .anyMatch(each ->
+            each.isIn(ScopeFact.class)
+                || each.isIn(Topology.class)
+                || each.isIn(EvidentScope.class)
+                || (begun && !open(state, each).isEmpty()));
   }
 
   /** Returns the begins of the transactions that {@link #surround} the code of a frame. */
   public static List<Site> beginsAround(State state, Frame frame) {
     return Stream.of(frame, frame.onWaitingThread())
-        .flatMap(
-            each ->
-                Stream.of(
-                    each.scopes(ScopeFact.class).map(ScopeFact::begin),
-                    each.scopes(EvidentScope.class).map(scope -> scope.transaction().site()),
-                    open(state, each).stream().map(transaction -> transaction.scope().begin())))
+        .flatMap(each ->
+            Stream.of(
+                each.scopes(ScopeFact.class).map(ScopeFact::begin),
+                each.scopes(EvidentScope.class).map(scope -> scope.transaction().site()),
+                open(state, each).stream().map(transaction -> transaction.scope().begin())))
         .flatMap(Function.identity())
         .distinct()
         .toList();

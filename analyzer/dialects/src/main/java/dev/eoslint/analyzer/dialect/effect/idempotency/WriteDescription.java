@@ -134,20 +134,16 @@ public record WriteDescription(
         operation,
         harm,
         keys.stream()
-            .map(
-                key ->
-                    isOpen(key.origins()) && given.areKeyOf(call)
-                        ? new Key(again, key.harm())
-                        : key)
+            .map(key ->
+                isOpen(key.origins()) && given.areKeyOf(call) ? new Key(again, key.harm()) : key)
             .toList(),
         rewritten,
         idempotencyKeys.stream()
-            .map(
-                key ->
-                    isOpen(key.origins()) && given.areValueOf(key.site())
-                        ? new IdempotencyKey(
-                            key.holder(), again, key.site(), key.kind(), key.agreed(), key.header())
-                        : key)
+            .map(key ->
+                isOpen(key.origins()) && given.areValueOf(key.site())
+                    ? new IdempotencyKey(
+                        key.holder(), again, key.site(), key.kind(), key.agreed(), key.header())
+                    : key)
             .toList(),
         guards,
         overwritesUnderOpenKey(given, call) ? Basis.GIVEN_KEY : basis,

@@ -150,11 +150,10 @@ public final class WriteJudge {
         write.basis(),
         isUntraced(),
         Optional.of(PassGrounds.OfCall.SAME_STATE)
-            .filter(
-                any ->
-                    repetition == Repetition.SAME_END_STATE
-                        && write.basis() == Basis.CODE
-                        && !isUntraced()),
+            .filter(any ->
+                repetition == Repetition.SAME_END_STATE
+                    && write.basis() == Basis.CODE
+                    && !isUntraced()),
         write.secondRun().answer(),
         Optional.empty());
   }
@@ -188,14 +187,13 @@ public final class WriteJudge {
     return write
         .secondRun()
         .conflict()
-        .filter(
-            conflict ->
-                (repetition == Repetition.ADDS_OR_FAILS && !write.keys().isEmpty())
-                    || switch (conflict.otherKey()) {
-                      case NONE -> false;
-                      case UNSEEN -> conflict.expected();
-                      case STABLE -> conflict.expected() || repetition != Repetition.UNDECIDED;
-                    });
+        .filter(conflict ->
+            (repetition == Repetition.ADDS_OR_FAILS && !write.keys().isEmpty())
+                || switch (conflict.otherKey()) {
+                  case NONE -> false;
+                  case UNSEEN -> conflict.expected();
+                  case STABLE -> conflict.expected() || repetition != Repetition.UNDECIDED;
+                });
   }
 
   private static List<IdempotencyEvidence> guardsBy(

@@ -49,19 +49,17 @@ public enum Label {
 
   public Stream<Use> among(Set<Integer> sources, State state) {
     return sources.stream()
-        .flatMap(
-            source ->
-                state
-                    .object(source, LibraryObject.class)
-                    .filter(label -> label.type().is(name()))
-                    .map(
-                        label ->
-                            new Use(
-                                source,
-                                label.creation().orElseThrow(),
-                                label.attribute(NAME).flatMap(AbstractValue::text).orElse(""),
-                                label.attribute(VALUE).orElseGet(AbstractValue::opaque)))
-                    .stream())
+        .flatMap(source ->
+            state
+                .object(source, LibraryObject.class)
+                .filter(label -> label.type().is(name()))
+                .map(label ->
+                    new Use(
+                        source,
+                        label.creation().orElseThrow(),
+                        label.attribute(NAME).flatMap(AbstractValue::text).orElse(""),
+                        label.attribute(VALUE).orElseGet(AbstractValue::opaque)))
+                .stream())
         .sorted(Comparator.comparing(Use::site));
   }
 

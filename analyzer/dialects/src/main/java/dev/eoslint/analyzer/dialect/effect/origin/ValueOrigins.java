@@ -63,12 +63,11 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
         .flatMap(state::object)
         .map(Sources::parts)
         .filter(parts -> !parts.isEmpty())
-        .map(
-            parts ->
-                union(
-                    parts.stream()
-                        .map(part -> of(part, state))
-                        .sorted(Comparator.comparing(ValueOrigins::cause))))
+        .map(parts ->
+            union(
+                parts.stream()
+                    .map(part -> of(part, state))
+                    .sorted(Comparator.comparing(ValueOrigins::cause))))
         .orElseGet(() -> of(value, state));
   }
 
@@ -123,11 +122,10 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
       return Optional.of("is the same for all records of a partition");
     }
     return generator()
-        .map(
-            name ->
-                parts.contains(Origin.ATTEMPT)
-                    ? "comes from '%s' and changes on every retry".formatted(name)
-                    : "comes from '%s' and changes when another consumer retries".formatted(name));
+        .map(name ->
+            parts.contains(Origin.ATTEMPT)
+                ? "comes from '%s' and changes on every retry".formatted(name)
+                : "comes from '%s' and changes when another consumer retries".formatted(name));
   }
 
   private boolean isOnly(Origin... allowed) {

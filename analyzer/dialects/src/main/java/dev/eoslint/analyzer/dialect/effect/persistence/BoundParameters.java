@@ -45,10 +45,9 @@ record BoundParameters(Draft draft, State state) {
     return state
         .object(owner, HeapObject.Instance.class)
         .map(object -> object.fields().get(name))
-        .or(
-            () ->
-                ConfigMap.of(owner, state)
-                    .map(map -> map.entries().get(name))
-                    .map(entry -> entry.value()));
+        .or(() ->
+            ConfigMap.of(owner, state)
+                .map(map -> map.entries().get(name))
+                .map(entry -> entry.value()));
   }
 }

@@ -55,15 +55,14 @@ public final class CqlBuilders implements ThirdPartySemantics {
       return ownerOf(call).flatMap(owner -> start(owner, call));
     }
     return call.receiverAs(HeapObject.LibraryObject.class)
-        .flatMap(
-            object ->
-                switch (object.type().name()) {
-                  case INSERT, MUTABLE_INSERT -> Optional.of(onInsert(Draft.of(object), call));
-                  case UPDATE -> onUpdate(Draft.of(object), call);
-                  case SELECT -> onSelect(Draft.of(object), call);
-                  case BATCH -> onBatch(Draft.of(object), call);
-                  default -> Optional.empty();
-                });
+        .flatMap(object ->
+            switch (object.type().name()) {
+              case INSERT, MUTABLE_INSERT -> Optional.of(onInsert(Draft.of(object), call));
+              case UPDATE -> onUpdate(Draft.of(object), call);
+              case SELECT -> onSelect(Draft.of(object), call);
+              case BATCH -> onBatch(Draft.of(object), call);
+              default -> Optional.empty();
+            });
   }
 
   /** The builder's methods are mostly imported on demand. */

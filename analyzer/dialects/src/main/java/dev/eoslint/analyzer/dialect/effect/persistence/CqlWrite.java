@@ -103,10 +103,9 @@ record CqlWrite(SqlWrite sql, Invocation call) {
         .filter(read -> read.store().mayBe(table))
         .flatMap(read -> read.column().stream())
         .filter(column -> !IdempotencyNames.isBookkeeping(column))
-        .filter(
-            column ->
-                sql.shape().assigns(column)
-                    || sql.statement().row().columns().stream().anyMatch(column::equalsIgnoreCase))
+        .filter(column ->
+            sql.shape().assigns(column)
+                || sql.statement().row().columns().stream().anyMatch(column::equalsIgnoreCase))
         .findFirst()
         .map(column -> "'" + column + "'");
   }
@@ -121,10 +120,8 @@ record CqlWrite(SqlWrite sql, Invocation call) {
       return under(
           ValueOrigins.union(
               columns.stream()
-                  .filter(
-                      column ->
-                          !holdKey(
-                              columns.stream().filter(other -> !other.equals(column)).toList()))
+                  .filter(column ->
+                      !holdKey(columns.stream().filter(other -> !other.equals(column)).toList()))
                   .map(this::originsOf)));
     }
     // Without a schema, the key is taken to be the column that is named like one, or else the
@@ -193,8 +190,7 @@ record CqlWrite(SqlWrite sql, Invocation call) {
     return sql.draft()
         .parameter(column)
         .map(value -> ValueOrigins.of(value, call.state()))
-        .orElseGet(
-            () ->
-                new InsertedKey(sql.statement(), sql.shape(), sql.draft(), call).originsOf(column));
+        .orElseGet(() ->
+            new InsertedKey(sql.statement(), sql.shape(), sql.draft(), call).originsOf(column));
   }
 }

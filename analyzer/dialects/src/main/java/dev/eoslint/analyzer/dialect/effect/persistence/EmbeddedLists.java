@@ -81,10 +81,9 @@ final class EmbeddedLists {
    */
   Optional<Check> accumulatedBy(Invocation call) {
     return receiverOf(call)
-        .filter(
-            collection ->
-                counters.accumulates(collection, call)
-                    && !call.state().allStatuses(Emptied.class).contains(new Emptied(collection)));
+        .filter(collection ->
+            counters.accumulates(collection, call)
+                && !call.state().allStatuses(Emptied.class).contains(new Emptied(collection)));
   }
 
   /** Returns the stored collection on which, or on whose copy, a call is made. */
@@ -160,12 +159,11 @@ final class EmbeddedLists {
     }
     if (!kinds.isEmpty() && !LibraryName.JDK_OR_LOGGING_TYPE.matches(call.typeName())) {
       call.arguments().stream()
-          .filter(
-              given ->
-                  given
-                      .typeIfOpaque()
-                      .filter(type -> LibraryTypes.isCollection(type.name()))
-                      .isPresent())
+          .filter(given ->
+              given
+                  .typeIfOpaque()
+                  .filter(type -> LibraryTypes.isCollection(type.name()))
+                  .isPresent())
           .forEach(given -> touched.addAll(Checks.among(given.sources(), call.state())));
     }
     if (kinds.isEmpty() || call.receiver().isEmpty() || call.method().equals("size")) {

@@ -51,14 +51,13 @@ public final class EntityCallbacks {
     this.facts = facts;
     this.idleCode = idleCode;
     this.observers =
-        new Deferred<>(
-            () ->
-                OBSERVERS.stream()
-                    .flatMap(name -> project.filesContaining(name).stream())
-                    .filter(file -> !file.isInLibrary())
-                    .distinct()
-                    .flatMap(file -> project.typesIn(file).stream())
-                    .toList());
+        new Deferred<>(() ->
+            OBSERVERS.stream()
+                .flatMap(name -> project.filesContaining(name).stream())
+                .filter(file -> !file.isInLibrary())
+                .distinct()
+                .flatMap(file -> project.typesIn(file).stream())
+                .toList());
   }
 
   /** Attaches the callbacks of an entity to the call that writes it. */
@@ -72,42 +71,35 @@ public final class EntityCallbacks {
     TypeSymbol entity = written.entity();
     Stream<MethodSymbol> annotated =
         Stream.concat(entity.lineage().stream(), listenersOf(entity))
-            .flatMap(
-                type ->
-                    type.declaredMethods(
-                        method ->
-                            written.change().annotations.stream().anyMatch(method::hasAnnotation)));
+            .flatMap(type ->
+                type.declaredMethods(method ->
+                    written.change().annotations.stream().anyMatch(method::hasAnnotation)));
     Stream<MethodSymbol> observing =
         observers.get().stream()
             .filter(observer -> observes(observer, entity))
-            .flatMap(
-                observer ->
-                    observer.declaredMethods(
-                        method ->
-                            method.name().startsWith("on")
-                                && method.name().contains("Delete")
-                                    == (written.change() == Change.DELETE)));
+            .flatMap(observer ->
+                observer.declaredMethods(method ->
+                    method.name().startsWith("on")
+                        && method.name().contains("Delete")
+                            == (written.change() == Change.DELETE)));
     return Stream.concat(annotated, observing)
         .distinct()
-        .filter(
-            method ->
-                method.declaration().hasAnnotation("DomainEvents") || !idleCode.isIdle(method))
+        .filter(method ->
+            method.declaration().hasAnnotation("DomainEvents") || !idleCode.isIdle(method))
         .map(EntityCallbacks::of)
         .toList();
   }
 
   private static Stream<TypeSymbol> listenersOf(TypeSymbol entity) {
     return entity.lineage().stream()
-        .flatMap(
-            owner ->
-                owner.declaration().annotation("EntityListeners").stream()
-                    .flatMap(annotation -> annotation.member("value").stream())
-                    .flatMap(value -> Syntax.partsOf(value).stream())
-                    .flatMap(
-                        part ->
-                            part instanceof Expression.ClassLiteral listener
-                                ? owner.resolve(listener.type()).symbol().stream()
-                                : Stream.empty()))
+        .flatMap(owner ->
+            owner.declaration().annotation("EntityListeners").stream()
+                .flatMap(annotation -> annotation.member("value").stream())
+                .flatMap(value -> Syntax.partsOf(value).stream())
+                .flatMap(part ->
+                    part instanceof Expression.ClassLiteral listener
+                        ? owner.resolve(listener.type()).symbol().stream()
+                        : Stream.empty()))
         .flatMap(listener -> listener.lineage().stream());
   }
 
@@ -121,10 +113,8 @@ public final class EntityCallbacks {
             observer.declaration().extended().stream(),
             observer.declaration().implemented().stream())
         .filter(parent -> OBSERVERS.contains(parent.simpleName()))
-        .anyMatch(
-            parent ->
-                parent.arguments().isEmpty()
-                    || names.contains(parent.arguments().get(0).simpleName()));
+        .anyMatch(parent ->
+            parent.arguments().isEmpty() || names.contains(parent.arguments().get(0).simpleName()));
   }
 
   private static Event.Attached of(MethodSymbol callback) {

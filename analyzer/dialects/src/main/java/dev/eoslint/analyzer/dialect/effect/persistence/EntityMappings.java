@@ -83,11 +83,10 @@ public final class EntityMappings {
     List<String> names = new ArrayList<>();
     entity.ifPresent(type -> names.add(type.simpleName()));
     entity.flatMap(JavaType::symbol).stream()
-        .flatMap(
-            symbol ->
-                Stream.of("Table", "Entity", "TableName")
-                    .flatMap(name -> symbol.declaration().annotation(name).stream())
-                    .flatMap(table -> ConstantTexts.in(table, symbol, "name", "value").stream()))
+        .flatMap(symbol ->
+            Stream.of("Table", "Entity", "TableName")
+                .flatMap(name -> symbol.declaration().annotation(name).stream())
+                .flatMap(table -> ConstantTexts.in(table, symbol, "name", "value").stream()))
         .forEach(names::add);
     entity.flatMap(JavaType::symbol).map(MongoCollections::declaredBy).ifPresent(names::addAll);
     return new Store(domain, List.copyOf(names));
@@ -223,9 +222,8 @@ public final class EntityMappings {
     return entity.declaration().annotation("Entity").isPresent()
         && entity.ancestry().stream()
             .filter(TypeSymbol::isOutline)
-            .anyMatch(
-                owner ->
-                    owner.declaration().fields().stream()
-                        .anyMatch(field -> isMarked("generated", field.annotations(), owner)));
+            .anyMatch(owner ->
+                owner.declaration().fields().stream()
+                    .anyMatch(field -> isMarked("generated", field.annotations(), owner)));
   }
 }

@@ -177,15 +177,14 @@ public final class EntityWrites implements ThirdPartySemantics {
         invocation.argument(0).map(saved -> entityIn(saved, invocation)).or(invocation::receiver);
     return switch (invocation.method()) {
       case "persist", "persistAndFlush", "persistOrUpdate" ->
-          entity.map(
-              written ->
-                  save(
-                      target,
-                      invocation.method(),
-                      written,
-                      Optional.empty(),
-                      AbstractValue.opaque(),
-                      invocation));
+          entity.map(written ->
+              save(
+                  target,
+                  invocation.method(),
+                  written,
+                  Optional.empty(),
+                  AbstractValue.opaque(),
+                  invocation));
       case "delete", "deleteById", "deleteAll" ->
           Optional.of(delete(target, Optional.of(type), invocation));
       case "update" -> update(target, type.simpleName(), invocation);
@@ -237,11 +236,10 @@ public final class EntityWrites implements ThirdPartySemantics {
     Optional<WriteDescription> modified =
         loaded
             .saved(entity, store, invocation)
-            .filter(
-                change ->
-                    change.operation() == WriteOperation.ADD
-                        || change.rewritten().isPresent()
-                        || !written.losesIdentifier());
+            .filter(change ->
+                change.operation() == WriteOperation.ADD
+                    || change.rewritten().isPresent()
+                    || !written.losesIdentifier());
     loaded.detached().saved(written.type().flatMap(JavaType::symbol), invocation);
     callbacks.attach(written.type(), EntityCallbacks.Change.SAVE, invocation);
     boolean updates = operation.startsWith("update");
@@ -353,10 +351,9 @@ public final class EntityWrites implements ThirdPartySemantics {
     boolean takesFirst =
         Checks.among(Sources.ofAll(invocation.arguments(), invocation.state()), invocation.state())
             .stream()
-            .anyMatch(
-                query ->
-                    query.store().is(target.storeOf(entity))
-                        && LibraryName.LIMITING_FINDER.matches(query.call()));
+            .anyMatch(query ->
+                query.store().is(target.storeOf(entity))
+                    && LibraryName.LIMITING_FINDER.matches(query.call()));
     return happens(
         target,
         takesFirst ? WriteDescription.unknown(Basis.CODE) : WriteDescription.set(),

@@ -52,9 +52,8 @@ record IdLookups(Store table, String field, Invocation save) {
     return made.stream().anyMatch(this::isById)
         && made.stream()
             .filter(check -> !isById(check))
-            .noneMatch(
-                check ->
-                    criteriaOf(check).findAny().isEmpty() || criteriaOf(check).anyMatch(isStable));
+            .noneMatch(check ->
+                criteriaOf(check).findAny().isEmpty() || criteriaOf(check).anyMatch(isStable));
   }
 
   private boolean isById(Check check) {

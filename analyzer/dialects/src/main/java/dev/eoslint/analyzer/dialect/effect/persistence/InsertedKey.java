@@ -21,26 +21,24 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
 
     return spoiledBy(this::changes)
         .flatMap(this::generatorOf)
-        .or(
-            () ->
-                statement
-                    .insert()
-                    .flatMap(Statement.Insert::keyParameter)
-                    .flatMap(draft::parameter)
-                    .flatMap(this::generatorOf)
-                    .filter(any -> !hasKeyWithout(column -> generatorOf(column).isPresent())));
+        .or(() ->
+            statement
+                .insert()
+                .flatMap(Statement.Insert::keyParameter)
+                .flatMap(draft::parameter)
+                .flatMap(this::generatorOf)
+                .filter(any -> !hasKeyWithout(column -> generatorOf(column).isPresent())));
   }
 
   /** Returns whether each key that could stop a retry has a value of unknown origin. */
   boolean isUntraced() {
     return generator().isEmpty()
-        && spoiledBy(
-                column ->
-                    generatorOf(column).isPresent()
-                        || isOmitted(column)
-                        || valueOf(column)
-                            .filter(it -> ValueOrigins.of(it, call.state()).isUntraced())
-                            .isPresent())
+        && spoiledBy(column ->
+                generatorOf(column).isPresent()
+                    || isOmitted(column)
+                    || valueOf(column)
+                        .filter(it -> ValueOrigins.of(it, call.state()).isUntraced())
+                        .isPresent())
             .isPresent();
   }
 
@@ -131,9 +129,8 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
    */
   private boolean changes(String column) {
     return generatorOf(column)
-        .filter(
-            it ->
-                !it.equals(Handling.OFFSET_OF_COPY) || !statement.row().conflictTarget().isEmpty())
+        .filter(it ->
+            !it.equals(Handling.OFFSET_OF_COPY) || !statement.row().conflictTarget().isEmpty())
         .isPresent();
   }
 }

@@ -48,10 +48,8 @@ public final class JooqFields implements LibrarySemantics {
     }
     List<JooqTerm> operands = new ArrayList<>();
     call.receiver()
-        .ifPresent(
-            field ->
-                operands.add(
-                    JooqTerm.of(field, Syntax.receiverAt(call.site(), call.frame()), call)));
+        .ifPresent(field ->
+            operands.add(JooqTerm.of(field, Syntax.receiverAt(call.site(), call.frame()), call)));
     operands.addAll(JooqTerm.argumentsOf(call));
     Draft field = Draft.empty();
     field.sql(CallObjects.constant(sql(call.method(), operands)));

@@ -187,12 +187,11 @@ record JooqQuery(Draft draft) {
     Map<String, String> columns = new TreeMap<>();
     draft
         .attributes()
-        .forEach(
-            (name, text) -> {
-              if (name.startsWith(kind)) {
-                columns.put(name.substring(kind.length()), anyOf(text.asValue()));
-              }
-            });
+        .forEach((name, text) -> {
+          if (name.startsWith(kind)) {
+            columns.put(name.substring(kind.length()), anyOf(text.asValue()));
+          }
+        });
     return columns;
   }
 

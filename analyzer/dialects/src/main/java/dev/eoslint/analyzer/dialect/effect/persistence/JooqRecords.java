@@ -56,12 +56,11 @@ public record JooqRecords(StatementExecutions executions) implements ThirdPartyS
     }
     return call.receiver()
         .map(value -> new JooqRow(value, call))
-        .filter(
-            row ->
-                table.isPresent()
-                    || type.equals(RECORD)
-                    || type.startsWith("org.jooq.Record")
-                    || (type.isEmpty() && isFetchedByJooq(row)))
+        .filter(row ->
+            table.isPresent()
+                || type.equals(RECORD)
+                || type.startsWith("org.jooq.Record")
+                || (type.isEmpty() && isFetchedByJooq(row)))
         .flatMap(row -> onRow(row, call));
   }
 

@@ -64,19 +64,17 @@ record JooqRow(AbstractValue value, Invocation call) {
 
   AbstractValue get(String column) {
     return Optional.ofNullable(columns().get(column))
-        .orElseGet(
-            () ->
-                AbstractValue.derivedFrom(Sources.of(value, call.state()))
-                    .withSources(
-                        fetch()
-                            .map(
-                                row ->
-                                    Set.of(
-                                        call.state()
-                                            .addFact(
-                                                new Computed.Operand(
-                                                    row.ofColumn(column, Check.Kind.LOOKUP)))))
-                            .orElseGet(Set::of)));
+        .orElseGet(() ->
+            AbstractValue.derivedFrom(Sources.of(value, call.state()))
+                .withSources(
+                    fetch()
+                        .map(row ->
+                            Set.of(
+                                call.state()
+                                    .addFact(
+                                        new Computed.Operand(
+                                            row.ofColumn(column, Check.Kind.LOOKUP)))))
+                        .orElseGet(Set::of)));
   }
 
   void set(String column, AbstractValue content) {
@@ -85,28 +83,23 @@ record JooqRow(AbstractValue value, Invocation call) {
     instance().ifPresent(row -> state.update(value.references().get(0), row.with(column, content)));
     state
         .object(value, LibraryObject.class)
-        .ifPresent(
-            row -> {
-              Map<String, AbstractValue> attributes = new TreeMap<>(row.attributes());
-              attributes.put(COLUMN + column, content);
-              state.update(
-                  value.references().get(0),
-                  new LibraryObject(row.type(), row.creation(), attributes));
-            });
+        .ifPresent(row -> {
+          Map<String, AbstractValue> attributes = new TreeMap<>(row.attributes());
+          attributes.put(COLUMN + column, content);
+          state.update(
+              value.references().get(0), new LibraryObject(row.type(), row.creation(), attributes));
+        });
   }
 
   /** Returns the values by column. Those that are not seen are all under {@link JooqTerm#HOLE}. */
   Map<String, AbstractValue> columns() {
     Map<String, AbstractValue> columns = new TreeMap<>();
     instance()
-        .ifPresent(
-            row ->
-                row.fields()
-                    .forEach(
-                        (name, content) ->
-                            columns.put(
-                                name.equals(JooqTerm.HOLE) ? name : Words.inSnakeCase(name),
-                                content)));
+        .ifPresent(row ->
+            row.fields()
+                .forEach((name, content) ->
+                    columns.put(
+                        name.equals(JooqTerm.HOLE) ? name : Words.inSnakeCase(name), content)));
     call.state().object(value, LibraryObject.class).stream()
         .flatMap(row -> row.attributes().entrySet().stream())
         .filter(each -> each.getKey().startsWith(COLUMN))
@@ -114,11 +107,10 @@ record JooqRow(AbstractValue value, Invocation call) {
     // jOOQ leaves a null to the default of its column.
     columns.values().removeIf(AbstractValue.Null.class::isInstance);
     fetch()
-        .ifPresent(
-            row ->
-                call.state().allStatuses(Assigned.class).stream()
-                    .filter(each -> each.row.equals(row))
-                    .forEach(each -> columns.put(each.column, each.value)));
+        .ifPresent(row ->
+            call.state().allStatuses(Assigned.class).stream()
+                .filter(each -> each.row.equals(row))
+                .forEach(each -> columns.put(each.column, each.value)));
     if (columns.isEmpty()) {
       columns.put(JooqTerm.HOLE, AbstractValue.derivedFrom(Sources.of(value, call.state())));
     }

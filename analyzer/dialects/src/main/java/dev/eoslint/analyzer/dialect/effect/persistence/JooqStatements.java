@@ -49,12 +49,8 @@ final class JooqStatements {
         call.arguments().stream()
             .flatMap(given -> objects.elementsOf(given).orElse(List.of(given)).stream())
             .flatMap(each -> each.alternatives().stream())
-            .filter(
-                each ->
-                    objects
-                        .typeOf(each)
-                        .filter(type -> type.startsWith(JooqTerm.PACKAGE))
-                        .isPresent())
+            .filter(each ->
+                objects.typeOf(each).filter(type -> type.startsWith(JooqTerm.PACKAGE)).isPresent())
             .map(objects::draftOf)
             .toList();
     if (queries.stream()
@@ -68,9 +64,8 @@ final class JooqStatements {
     all.sql(
         CallObjects.constant(
             queries.stream()
-                .map(
-                    each ->
-                        each.flatMap(Draft::sql).flatMap(AbstractValue::text).orElse(JooqTerm.HOLE))
+                .map(each ->
+                    each.flatMap(Draft::sql).flatMap(AbstractValue::text).orElse(JooqTerm.HOLE))
                 .distinct()
                 .collect(Collectors.joining("; "))));
     return Optional.of(all);

@@ -32,9 +32,8 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
             ? List.of()
             : Syntax.argumentsAt(call.site(), call.frame()).toList();
     return IntStream.range(0, call.arguments().size())
-        .mapToObj(
-            index ->
-                of(call.arguments().get(index), written.stream().skip(index).findFirst(), call))
+        .mapToObj(index ->
+            of(call.arguments().get(index), written.stream().skip(index).findFirst(), call))
         .toList();
   }
 
@@ -51,22 +50,19 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
             .flatMap(Draft::sql)
             .map(text -> text.text().orElse(HOLE))
             .or(() -> written.flatMap(code -> column(code, call)))
-            .or(
-                () ->
-                    value.alternatives().stream()
-                        .flatMap(each -> objects.typeOf(each).stream())
-                        .filter(type -> type.startsWith(PACKAGE) || type.equals("java.lang.Object"))
-                        .findFirst()
-                        .map(builtElsewhere -> HOLE))
-            .or(
-                () ->
-                    written
-                        .filter(
-                            code ->
-                                value instanceof AbstractValue.Opaque
-                                    && value.typeIfOpaque().isEmpty()
-                                    && wrapsColumn(declared(code, call), call))
-                        .map(unknownFunction -> HOLE));
+            .or(() ->
+                value.alternatives().stream()
+                    .flatMap(each -> objects.typeOf(each).stream())
+                    .filter(type -> type.startsWith(PACKAGE) || type.equals("java.lang.Object"))
+                    .findFirst()
+                    .map(builtElsewhere -> HOLE))
+            .or(() ->
+                written
+                    .filter(code ->
+                        value instanceof AbstractValue.Opaque
+                            && value.typeIfOpaque().isEmpty()
+                            && wrapsColumn(declared(code, call), call))
+                    .map(unknownFunction -> HOLE));
     return new JooqTerm(sql, value);
   }
 
@@ -75,19 +71,17 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
     List<Expression> written = Syntax.argumentsAt(call.site(), call.frame()).toList();
     List<JooqTerm> terms = argumentsOf(call);
     return IntStream.range(0, terms.size())
-        .mapToObj(
-            index ->
-                terms
-                    .get(index)
-                    .sql
-                    .filter(text -> !text.equals(HOLE))
-                    .or(
-                        () ->
-                            written.stream()
-                                .skip(index)
-                                .findFirst()
-                                .flatMap(code -> constant(declared(code, call))))
-                    .orElse(HOLE))
+        .mapToObj(index ->
+            terms
+                .get(index)
+                .sql
+                .filter(text -> !text.equals(HOLE))
+                .or(() ->
+                    written.stream()
+                        .skip(index)
+                        .findFirst()
+                        .flatMap(code -> constant(declared(code, call))))
+                .orElse(HOLE))
         .toList();
   }
 
@@ -102,11 +96,8 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
       return lookup
           .scope()
           .filter(table -> isTable(table, call))
-          .map(
-              any ->
-                  lookup.arguments().get(0) instanceof Expression.Literal name
-                      ? name.text()
-                      : HOLE);
+          .map(any ->
+              lookup.arguments().get(0) instanceof Expression.Literal name ? name.text() : HOLE);
     }
     return code instanceof Expression.Select select && isTable(select.scope(), call)
         ? constant(select)
@@ -160,11 +151,10 @@ record JooqTerm(Optional<String> sql, AbstractValue value) {
 
   /** Returns its SQL, a literal for a constant, or else {@code placeholder}. */
   String orBound(String placeholder) {
-    return sql.or(
-            () ->
-                value instanceof AbstractValue.Null
-                    ? Optional.of("NULL")
-                    : value.text().map(JooqTerm::literal))
+    return sql.or(() ->
+            value instanceof AbstractValue.Null
+                ? Optional.of("NULL")
+                : value.text().map(JooqTerm::literal))
         .orElse(placeholder);
   }
 

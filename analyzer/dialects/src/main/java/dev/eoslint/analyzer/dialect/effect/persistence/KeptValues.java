@@ -39,11 +39,10 @@ final class KeptValues {
     return !converted.contains(column)
         && value.alternatives().stream()
             .filter(each -> Checks.among(Sources.of(each, state), state).contains(column))
-            .allMatch(
-                each ->
-                    each.reply().isEmpty()
-                        && each.typeIfOpaque()
-                            .filter(type -> !type.simpleName().equalsIgnoreCase("boolean"))
-                            .isPresent());
+            .allMatch(each ->
+                each.reply().isEmpty()
+                    && each.typeIfOpaque()
+                        .filter(type -> !type.simpleName().equalsIgnoreCase("boolean"))
+                        .isPresent());
   }
 }

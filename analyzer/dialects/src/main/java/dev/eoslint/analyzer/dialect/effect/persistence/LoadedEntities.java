@@ -162,9 +162,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
         : Checks.among(value.sources(), state).stream()
             .reduce((earlier, later) -> later)
             .filter(read -> read.column().isPresent())
-            .map(
-                read ->
-                    Checks.resultOf(read.comparedWith(status.get()), value.saying(false), state));
+            .map(read ->
+                Checks.resultOf(read.comparedWith(status.get()), value.saying(false), state));
   }
 
   /** Fields of opaque objects have no type, so {@code balance.add(x)} may have none either. */
@@ -210,11 +209,10 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
       children.read(column, holder.entity());
     }
     fieldOf(owner, field)
-        .ifPresent(
-            declared -> {
-              parts.read(column, holder, declared);
-              lists.read(column, declared.declaration());
-            });
+        .ifPresent(declared -> {
+          parts.read(column, holder, declared);
+          lists.read(column, declared.declaration());
+        });
     return Set.of(Checks.label(column, state));
   }
 
@@ -297,9 +295,8 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   private static boolean storesChangedCopy(Check column, Invocation assignment) {
     State state = assignment.state();
     return Computed.accumulated(state)
-            .anyMatch(
-                amount ->
-                    amount.equals(column) || (amount.readsSameRowAs(column) && isText(assignment)))
+            .anyMatch(amount ->
+                amount.equals(column) || (amount.readsSameRowAs(column) && isText(assignment)))
         && Checks.among(Sources.ofAll(assignment.arguments(), state), state).contains(column);
   }
 
@@ -410,24 +407,21 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     List<Check> modified =
         state.allStatuses(Modified.class).stream()
             .map(Modified::column)
-            .filter(
-                column ->
-                    entity.alternatives().stream()
-                        .flatMap(each -> parts.queryOf(each, state).stream())
-                        .anyMatch(column::readsSameRowAs))
+            .filter(column ->
+                entity.alternatives().stream()
+                    .flatMap(each -> parts.queryOf(each, state).stream())
+                    .anyMatch(column::readsSameRowAs))
             .toList();
     savedExplicitly.addAll(modified);
     Stream<Check> copied =
         state.objects(entity, Instance.class).stream()
             .flatMap(copy -> copy.fields().entrySet().stream())
-            .flatMap(
-                field ->
-                    Computed.operandsOf(List.of(field.getValue()), state)
-                        .filter(
-                            read ->
-                                read.store().is(store)
-                                    && read.column().equals(Optional.of(field.getKey()))
-                                    && accumulates(read, field.getValue(), save)));
+            .flatMap(field ->
+                Computed.operandsOf(List.of(field.getValue()), state)
+                    .filter(read ->
+                        read.store().is(store)
+                            && read.column().equals(Optional.of(field.getKey()))
+                            && accumulates(read, field.getValue(), save)));
     List<Check> changed =
         Stream.of(modified.stream(), copied, accumulatedInCopy(entity, store, state))
             .flatMap(columns -> columns)
@@ -443,11 +437,10 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   private static Stream<Check> accumulatedInCopy(AbstractValue entity, Store store, State state) {
     return Computed.accumulated(state)
         .filter(amount -> amount.store().is(store))
-        .filter(
-            amount ->
-                state.objects(entity, Instance.class).stream()
-                    .flatMap(copy -> copy.fields().values().stream())
-                    .anyMatch(value -> Computed.readsIn(value, state).contains(amount)));
+        .filter(amount ->
+            state.objects(entity, Instance.class).stream()
+                .flatMap(copy -> copy.fields().values().stream())
+                .anyMatch(value -> Computed.readsIn(value, state).contains(amount)));
   }
 
   /**
@@ -456,12 +449,10 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   boolean mayDifferInRetry(AbstractValue entity, Invocation save) {
     return parts
         .queryOf(entity, save.state())
-        .filter(
-            row ->
-                recomputed.contains(new Query(row, save))
-                    || Checks.made(save.state()).stream()
-                        .anyMatch(
-                            read -> read.site().equals(row.site()) && lists.mayChangeAgain(read)))
+        .filter(row ->
+            recomputed.contains(new Query(row, save))
+                || Checks.made(save.state()).stream()
+                    .anyMatch(read -> read.site().equals(row.site()) && lists.mayChangeAgain(read)))
         .isPresent();
   }
 
@@ -482,14 +473,12 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
             .queryOf(entity, state)
             .filter(row -> row.kind() == Check.Kind.LOOKUP || row.kind() == Check.Kind.STATE_LOOKUP)
             .filter(row -> !recomputed.contains(new Query(row, save)))
-            .filter(
-                row ->
-                    Checks.made(state).stream()
-                        .noneMatch(
-                            read ->
-                                read.kind() == Check.Kind.UNTRACKED
-                                    && read.site().equals(row.site())
-                                    && !lists.isSameInRetry(read)))
+            .filter(row ->
+                Checks.made(state).stream()
+                    .noneMatch(read ->
+                        read.kind() == Check.Kind.UNTRACKED
+                            && read.site().equals(row.site())
+                            && !lists.isSameInRetry(read)))
             .isPresent();
   }
 

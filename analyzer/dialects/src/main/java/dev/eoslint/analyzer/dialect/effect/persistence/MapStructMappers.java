@@ -43,10 +43,9 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
         .filter(MapStructMappers::isMapper)
         .flatMap(mapper -> chosen(mapper, call))
         .filter(MapStructMappers::isFollowed)
-        .map(
-            method ->
-                elements(method, call)
-                    .orElseGet(() -> mapped(new MappedValues(method, call.arguments(), call))));
+        .map(method ->
+            elements(method, call)
+                .orElseGet(() -> mapped(new MappedValues(method, call.arguments(), call))));
   }
 
   private static boolean isMapper(TypeSymbol type) {
@@ -61,20 +60,17 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
     CallObjects objects = new CallObjects(call);
     Optional<String> given =
         call.argument(0)
-            .flatMap(
-                first ->
-                    objects
-                        .elementsOf(first)
-                        .map(list -> "java.util.List")
-                        .or(() -> objects.typeOf(first)));
+            .flatMap(first ->
+                objects
+                    .elementsOf(first)
+                    .map(list -> "java.util.List")
+                    .or(() -> objects.typeOf(first)));
     List<MethodSymbol> overloads = mapper.methods(call.method(), call.arguments().size());
     return overloads.stream()
         .map(method -> new MappingMethod(mapper, method))
-        .filter(
-            method ->
-                !method.sources().isEmpty()
-                    && (overloads.size() == 1
-                        || given.equals(Optional.of(method.typeOf(0).name()))))
+        .filter(method ->
+            !method.sources().isEmpty()
+                && (overloads.size() == 1 || given.equals(Optional.of(method.typeOf(0).name()))))
         .findFirst();
   }
 
@@ -83,11 +79,10 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
     JavaType target = method.target().elementType().orElse(method.target());
     return method
         .siblings()
-        .noneMatch(
-            other ->
-                other.is("ObjectFactory")
-                    ? other.target().isVariable() || other.target().equals(target)
-                    : isCallback(other) && other.target().name().startsWith(target.name() + "."));
+        .noneMatch(other ->
+            other.is("ObjectFactory")
+                ? other.target().isVariable() || other.target().equals(target)
+                : isCallback(other) && other.target().name().startsWith(target.name() + "."));
   }
 
   private static boolean isCallback(MappingMethod method) {
@@ -100,22 +95,19 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
     Optional<JavaType> source = method.firstSource().flatMap(JavaType::elementType);
     return method
         .siblings()
-        .filter(
-            each ->
-                element.isPresent()
-                    && each.filled().isEmpty()
-                    && element.get().equals(each.target())
-                    && source.equals(each.firstSource()))
+        .filter(each ->
+            element.isPresent()
+                && each.filled().isEmpty()
+                && element.get().equals(each.target())
+                && source.equals(each.firstSource()))
         .findFirst()
-        .map(
-            each ->
-                new MappedValues(
-                    each, List.of(Sequences.element(call.argumentOrOpaque(0), call.state())), call))
-        .map(
-            values ->
-                values.method().method().declaration().body().isPresent()
-                    ? values.invoke(values.method().method(), values.arguments())
-                    : mapped(values))
+        .map(each ->
+            new MappedValues(
+                each, List.of(Sequences.element(call.argumentOrOpaque(0), call.state())), call))
+        .map(values ->
+            values.method().method().declaration().body().isPresent()
+                ? values.invoke(values.method().method(), values.arguments())
+                : mapped(values))
         .map(one -> call.state().reference(new Sequence(List.of(one), false, element)));
   }
 
@@ -148,19 +140,15 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
     Invocation call = values.call();
     JavaType type = values.method().target();
     return type.symbol()
-        .filter(
-            own ->
-                type.arrayDepth() == 0
-                    && (own.isConcreteClass() || !own.declaration().recordComponents().isEmpty()))
-        .filter(
-            own ->
-                mappings.isEntity(own)
-                    || Checks.among(values.copied().sources(), call.state()).isEmpty())
-        .<AbstractValue>map(
-            own ->
-                call.state()
-                    .reference(
-                        new Instance(own, initialValues(own, values), Optional.of(call.site()))))
+        .filter(own ->
+            type.arrayDepth() == 0
+                && (own.isConcreteClass() || !own.declaration().recordComponents().isEmpty()))
+        .filter(own ->
+            mappings.isEntity(own)
+                || Checks.among(values.copied().sources(), call.state()).isEmpty())
+        .<AbstractValue>map(own ->
+            call.state()
+                .reference(new Instance(own, initialValues(own, values), Optional.of(call.site()))))
         .orElseGet(() -> call.engine().materialise(withKey(values), type, call.state()));
   }
 
@@ -173,10 +161,9 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
             .declaration()
             .initialiser()
             .map(value -> values.call().evaluate(value, field.owner()))
-            .or(
-                () ->
-                    Optional.of(new AbstractValue.Null())
-                        .filter(any -> RequestKeys.isField(name, values.call())))
+            .or(() ->
+                Optional.of(new AbstractValue.Null())
+                    .filter(any -> RequestKeys.isField(name, values.call())))
             .ifPresent(value -> fields.put(name, value));
       }
     }
@@ -210,18 +197,15 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
         method.target().declaration().isPresent()
             ? TypeProperties.of(method.target())
             : method.sources().stream()
-                .flatMap(
-                    index ->
-                        Stream.concat(
-                            Stream.of(method.nameOf(index)),
-                            TypeProperties.of(method.typeOf(index))))
+                .flatMap(index ->
+                    Stream.concat(
+                        Stream.of(method.nameOf(index)), TypeProperties.of(method.typeOf(index))))
                 .filter(IdempotencyNames::isExplicitKeyHeader);
     return Stream.concat(method.namedTargets(), properties)
         .filter(name -> RequestKeys.isField(name, call))
         .findFirst()
-        .map(
-            name ->
-                new BodyKey(name, values.sets(name) ? values.of(name) : new AbstractValue.Null()));
+        .map(name ->
+            new BodyKey(name, values.sets(name) ? values.of(name) : new AbstractValue.Null()));
   }
 
   private static AbstractValue withKey(MappedValues values) {
@@ -232,18 +216,14 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
             && !method.target().name().startsWith("java.")
             && method.sources().stream()
                 .map(method::typeOf)
-                .allMatch(
-                    source ->
-                        source.declaration().isPresent()
-                            && TypeProperties.of(source)
-                                .noneMatch(name -> RequestKeys.isField(name, call)));
+                .allMatch(source ->
+                    source.declaration().isPresent()
+                        && TypeProperties.of(source)
+                            .noneMatch(name -> RequestKeys.isField(name, call)));
     return keyOf(values)
         .map(key -> key.on(values.copied(), call.site(), call.state()))
-        .orElseGet(
-            () ->
-                unset
-                    ? BodyKey.unsetOn(values.copied(), call.site(), call.state())
-                    : values.copied());
+        .orElseGet(() ->
+            unset ? BodyKey.unsetOn(values.copied(), call.site(), call.state()) : values.copied());
   }
 
   /** MapStruct calls each callback for whose parameters the mapping has objects. */
@@ -256,19 +236,17 @@ public record MapStructMappers(EntityMappings mappings) implements ThirdPartySem
             .toList()) {
       List<Optional<AbstractValue>> given =
           IntStream.range(0, callback.method().declaration().parameters().size())
-              .mapToObj(
-                  index ->
-                      callback.filled().equals(Optional.of(index))
-                          ? Optional.of(target)
-                              .filter(any -> fits(method.target(), callback.target()))
-                          : IntStream.range(
-                                  0,
-                                  Math.min(
-                                      values.arguments().size(),
-                                      method.method().declaration().parameters().size()))
-                              .filter(own -> fits(method.typeOf(own), callback.typeOf(index)))
-                              .mapToObj(values.arguments()::get)
-                              .findFirst())
+              .mapToObj(index ->
+                  callback.filled().equals(Optional.of(index))
+                      ? Optional.of(target).filter(any -> fits(method.target(), callback.target()))
+                      : IntStream.range(
+                              0,
+                              Math.min(
+                                  values.arguments().size(),
+                                  method.method().declaration().parameters().size()))
+                          .filter(own -> fits(method.typeOf(own), callback.typeOf(index)))
+                          .mapToObj(values.arguments()::get)
+                          .findFirst())
               .toList();
       if (given.stream().allMatch(Optional::isPresent)) {
         values.invoke(callback.method(), given.stream().flatMap(Optional::stream).toList());

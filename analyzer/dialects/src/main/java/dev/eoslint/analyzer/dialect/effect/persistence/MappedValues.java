@@ -38,18 +38,15 @@ record MappedValues(MappingMethod method, List<AbstractValue> arguments, Invocat
     return method
         .mappingOf(property)
         .map(mapping -> !AnnotationMembers.isTrue(mapping, "ignore"))
-        .orElseGet(
-            () ->
-                method
-                        .namedTargets()
-                        .anyMatch(
-                            name -> name.equals(".") || (name + ".").startsWith(property + "."))
-                    || (!method.ignoresByDefault()
-                        && method.sources().stream()
-                            .anyMatch(
-                                index ->
-                                    method.nameOf(index).equals(property)
-                                        || mayHave(property, method.typeOf(index)))));
+        .orElseGet(() ->
+            method
+                    .namedTargets()
+                    .anyMatch(name -> name.equals(".") || (name + ".").startsWith(property + "."))
+                || (!method.ignoresByDefault()
+                    && method.sources().stream()
+                        .anyMatch(index ->
+                            method.nameOf(index).equals(property)
+                                || mayHave(property, method.typeOf(index)))));
   }
 
   private static boolean mayHave(String property, JavaType source) {
@@ -77,11 +74,10 @@ record MappedValues(MappingMethod method, List<AbstractValue> arguments, Invocat
       return method
           .siblings()
           .map(MappingMethod::method)
-          .filter(
-              each ->
-                  each.declaration().body().isPresent()
-                      && each.declaration().annotations().stream()
-                          .anyMatch(named -> method.text(named, "value").equals(qualifier)))
+          .filter(each ->
+              each.declaration().body().isPresent()
+                  && each.declaration().annotations().stream()
+                      .anyMatch(named -> method.text(named, "value").equals(qualifier)))
           .findFirst()
           .map(converter -> invoke(converter, List.of(source)))
           .orElseGet(this::copied);
@@ -125,11 +121,10 @@ record MappedValues(MappingMethod method, List<AbstractValue> arguments, Invocat
   private AbstractValue field(AbstractValue owner, String name) {
     return call.state()
         .object(owner, Instance.class)
-        .filter(
-            made ->
-                made.isCreated()
-                    && made.sharing() != Sharing.EXPOSED
-                    && made.type().field(name).isPresent())
+        .filter(made ->
+            made.isCreated()
+                && made.sharing() != Sharing.EXPOSED
+                && made.type().field(name).isPresent())
         .map(made -> made.fields().getOrDefault(name, new AbstractValue.Null()))
         .or(() -> PlainObjects.replacement(owner, name, call.state()))
         .orElseGet(this::copied);
@@ -141,12 +136,10 @@ record MappedValues(MappingMethod method, List<AbstractValue> arguments, Invocat
     for (String property : method.namedTargets().toList()) {
       method
           .mappingOf(property)
-          .ifPresent(
-              mapping ->
-                  codeOf(mapping, "expression")
-                      .ifPresent(
-                          code ->
-                              run("%s.%s = %s".formatted(target, property, code), mapping.site())));
+          .ifPresent(mapping ->
+              codeOf(mapping, "expression")
+                  .ifPresent(
+                      code -> run("%s.%s = %s".formatted(target, property, code), mapping.site())));
     }
   }
 
@@ -173,19 +166,17 @@ record MappedValues(MappingMethod method, List<AbstractValue> arguments, Invocat
         .project()
         .frontend()
         .expression(code, site)
-        .map(
-            body ->
-                new Expression.Lambda(
-                    site,
-                    method.method().declaration().parameters(),
-                    new Statement.ExpressionStatement(body.site(), body)))
-        .map(
-            lambda ->
-                new Closure(
-                    lambda,
-                    Map.of(),
-                    call.receiver().orElseGet(AbstractValue::opaque),
-                    method.method().owner()))
+        .map(body ->
+            new Expression.Lambda(
+                site,
+                method.method().declaration().parameters(),
+                new Statement.ExpressionStatement(body.site(), body)))
+        .map(lambda ->
+            new Closure(
+                lambda,
+                Map.of(),
+                call.receiver().orElseGet(AbstractValue::opaque),
+                method.method().owner()))
         .map(
             closure -> call.run(call.state().reference(closure), arguments, Engine.Timing.IN_PLACE))
         .orElseGet(AbstractValue::opaque);

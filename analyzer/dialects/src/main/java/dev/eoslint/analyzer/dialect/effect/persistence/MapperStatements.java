@@ -50,12 +50,10 @@ public record MapperStatements(
     String call = mapper.get().displayName() + "." + invocation.method();
     return annotated(method, invocation)
         .or(() -> mapped(mapper.get(), method))
-        .map(
-            draft -> {
-              StatementExecutions.bind(method, invocation, draft);
-              return executions.execute(
-                  draft, call, CallObjects.typed(method, invocation), invocation);
-            })
+        .map(draft -> {
+          StatementExecutions.bind(method, invocation, draft);
+          return executions.execute(draft, call, CallObjects.typed(method, invocation), invocation);
+        })
         .or(() -> outOfView(mapper.get(), method, call, invocation));
   }
 
@@ -64,11 +62,10 @@ public record MapperStatements(
     return mapper.methods(invocation.method(), invocation.arguments().size()).stream()
         .findFirst()
         .flatMap(method -> annotated(method, invocation).or(() -> mapped(mapper, method)))
-        .or(
-            () ->
-                files
-                    .statement(mapper.qualifiedName(), invocation.method())
-                    .map(StatementExecutions::draftOf));
+        .or(() ->
+            files
+                .statement(mapper.qualifiedName(), invocation.method())
+                .map(StatementExecutions::draftOf));
   }
 
   /** Of a statement that is not in view only the name of its method tells that it asks. */
@@ -144,10 +141,9 @@ public record MapperStatements(
 
   private static boolean generatesKey(MethodSymbol method) {
     return method.declaration().annotations().stream()
-        .anyMatch(
-            annotation ->
-                annotation.simpleName().equals("SelectKey")
-                    || (annotation.simpleName().equals("Options")
-                        && AnnotationMembers.isTrue(annotation, "useGeneratedKeys")));
+        .anyMatch(annotation ->
+            annotation.simpleName().equals("SelectKey")
+                || (annotation.simpleName().equals("Options")
+                    && AnnotationMembers.isTrue(annotation, "useGeneratedKeys")));
   }
 }

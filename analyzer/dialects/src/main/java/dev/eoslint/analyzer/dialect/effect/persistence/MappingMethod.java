@@ -45,10 +45,9 @@ record MappingMethod(TypeSymbol mapper, MethodSymbol method) {
   List<Integer> sources() {
     return IntStream.range(0, parameters().size())
         .boxed()
-        .filter(
-            index ->
-                Stream.of("MappingTarget", "Context", "TargetType")
-                    .noneMatch(parameters().get(index)::hasAnnotation))
+        .filter(index ->
+            Stream.of("MappingTarget", "Context", "TargetType")
+                .noneMatch(parameters().get(index)::hasAnnotation))
         .toList();
   }
 
@@ -112,31 +111,27 @@ record MappingMethod(TypeSymbol mapper, MethodSymbol method) {
   private Stream<Annotation> inherited(String annotation, Predicate<MappingMethod> fits) {
     return method.declaration().annotations().stream()
         .filter(each -> each.simpleName().equals(annotation))
-        .flatMap(
-            each ->
-                siblings()
-                    .filter(
-                        other ->
-                            text(each, "name")
-                                .map(other.method.declaration().name()::equals)
-                                .orElseGet(() -> fits.test(other))))
+        .flatMap(each ->
+            siblings()
+                .filter(other ->
+                    text(each, "name")
+                        .map(other.method.declaration().name()::equals)
+                        .orElseGet(() -> fits.test(other))))
         .flatMap(MappingMethod::own);
   }
 
   /** Mappings can stand in {@code @Mappings}, and on an annotation of the project. */
   private Stream<Annotation> own() {
     return method.declaration().annotations().stream()
-        .flatMap(
-            each ->
-                method
-                    .owner()
-                    .resolveName(each.name())
-                    .flatMap(JavaType::symbol)
-                    .map(composed -> composed.declaration().annotations())
-                    .orElse(List.of(each))
-                    .stream())
-        .flatMap(
-            each ->
-                Stream.concat(Stream.of(each), AnnotationMembers.nested(each, "value").stream()));
+        .flatMap(each ->
+            method
+                .owner()
+                .resolveName(each.name())
+                .flatMap(JavaType::symbol)
+                .map(composed -> composed.declaration().annotations())
+                .orElse(List.of(each))
+                .stream())
+        .flatMap(each ->
+            Stream.concat(Stream.of(each), AnnotationMembers.nested(each, "value").stream()));
   }
 }

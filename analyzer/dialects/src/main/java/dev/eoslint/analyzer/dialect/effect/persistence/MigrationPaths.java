@@ -43,11 +43,8 @@ final class MigrationPaths {
         normalized((include.relative() ? Folders.beforeName(from) : "") + include.path());
     List<String> found =
         all.stream()
-            .filter(
-                path ->
-                    include.all()
-                        ? ("/" + path).contains(target + "/")
-                        : ("/" + path).endsWith(target))
+            .filter(path ->
+                include.all() ? ("/" + path).contains(target + "/") : ("/" + path).endsWith(target))
             .sorted()
             .toList();
     String module = from.substring(0, from.lastIndexOf("src/main/") + 1);

@@ -30,35 +30,31 @@ public record ModelMappers(EntityMappings mappings) implements ThirdPartySemanti
         .flatMap(AbstractValue::text)
         .map(call.frame().type()::named)
         .flatMap(JavaType::symbol)
-        .filter(
-            target ->
-                hasNullIdentifier(source, target, call.state())
-                    || call.state()
-                        .projectTypeOf(source)
-                        .or(
-                            () ->
-                                source
-                                    .typeIfOpaque()
-                                    .flatMap(JavaType::declaration)
-                                    .filter(type -> !type.isInterface()))
-                        .filter(type -> lacksIdentifier(type, target))
-                        .isPresent())
-        .map(
-            target ->
-                call.state().reference(new Instance(target, Map.of(), Optional.of(call.site()))));
+        .filter(target ->
+            hasNullIdentifier(source, target, call.state())
+                || call.state()
+                    .projectTypeOf(source)
+                    .or(() ->
+                        source
+                            .typeIfOpaque()
+                            .flatMap(JavaType::declaration)
+                            .filter(type -> !type.isInterface()))
+                    .filter(type -> lacksIdentifier(type, target))
+                    .isPresent())
+        .map(target ->
+            call.state().reference(new Instance(target, Map.of(), Optional.of(call.site()))));
   }
 
   private boolean hasNullIdentifier(AbstractValue source, TypeSymbol target, State state) {
     return mappings
         .of(target)
         .identifierField()
-        .flatMap(
-            id ->
-                state
-                    .object(source, Instance.class)
-                    .filter(made -> made.isCreated() && made.type().field(id).isPresent())
-                    .map(made -> made.fields().getOrDefault(id, new AbstractValue.Null()))
-                    .or(() -> PlainObjects.replacement(source, id, state)))
+        .flatMap(id ->
+            state
+                .object(source, Instance.class)
+                .filter(made -> made.isCreated() && made.type().field(id).isPresent())
+                .map(made -> made.fields().getOrDefault(id, new AbstractValue.Null()))
+                .or(() -> PlainObjects.replacement(source, id, state)))
         .filter(AbstractValue.Null.class::isInstance)
         .isPresent();
   }
@@ -69,11 +65,10 @@ public record ModelMappers(EntityMappings mappings) implements ThirdPartySemanti
         .of(target)
         .identifierField()
         .map(id -> id.toLowerCase(Locale.ROOT))
-        .filter(
-            id ->
-                source.ancestry().stream()
-                    .flatMap(type -> type.declaration().fields().stream())
-                    .noneMatch(field -> field.name().toLowerCase(Locale.ROOT).contains(id)))
+        .filter(id ->
+            source.ancestry().stream()
+                .flatMap(type -> type.declaration().fields().stream())
+                .noneMatch(field -> field.name().toLowerCase(Locale.ROOT).contains(id)))
         .isPresent();
   }
 }

@@ -75,9 +75,8 @@ public record MyBatisPlus(
               .map(method -> CallObjects.typed(method, call))
               .orElseGet(call::derivedResult);
       // A query is a lookup of the entity, like those that the mapper inherits.
-      return own.filter(
-              draft ->
-                  SqlWrite.of(draft, call.state()).statement().operation() != WriteOperation.READ)
+      return own.filter(draft ->
+              SqlWrite.of(draft, call.state()).statement().operation() != WriteOperation.READ)
           .map(draft -> executions.execute(draft, EffectReporter.callOf(call), result, call));
     } else if (repository.declared(call).isPresent()) {
       return Optional.empty();

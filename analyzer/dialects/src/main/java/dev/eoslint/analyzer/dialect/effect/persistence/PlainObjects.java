@@ -41,16 +41,13 @@ record PlainObjects(EntityMappings mappings) implements FlowTracker {
   @Override
   public Set<Integer> fieldRead(Opaque owner, String field, State state) {
     return replaced(owner, field, state)
-        .flatMap(
-            write ->
-                ValueOrigins.of(write.value, state)
-                    .generator()
-                    .map(
-                        generator -> Label.GENERATED.at(write.site, generator, write.value, state)))
-        .or(
-            () ->
-                amount(owner, field, state)
-                    .map(column -> Set.of(state.addFact(new Computed.Operand(column)))))
+        .flatMap(write ->
+            ValueOrigins.of(write.value, state)
+                .generator()
+                .map(generator -> Label.GENERATED.at(write.site, generator, write.value, state)))
+        .or(() ->
+            amount(owner, field, state)
+                .map(column -> Set.of(state.addFact(new Computed.Operand(column)))))
         .orElseGet(Set::of);
   }
 

@@ -43,20 +43,19 @@ record RepositoryType(
   static Optional<RepositoryType> of(JavaType type, Catalogue catalogue) {
     return base(type, catalogue, DEEPEST)
         .or(() -> unlistedBase(type, catalogue))
-        .map(
-            base -> {
-              // A MyBatis-Plus service names its mapper before its entity.
-              Optional<JavaType> entity =
-                  base.arguments().stream()
-                      .filter(argument -> base(argument, catalogue, DEEPEST).isEmpty())
-                      .findFirst();
-              return new RepositoryType(
-                  type.simpleName(),
-                  type.symbol(),
-                  entity,
-                  store(base, entity, catalogue).or(() -> storeOfModule(type)),
-                  base);
-            });
+        .map(base -> {
+          // A MyBatis-Plus service names its mapper before its entity.
+          Optional<JavaType> entity =
+              base.arguments().stream()
+                  .filter(argument -> base(argument, catalogue, DEEPEST).isEmpty())
+                  .findFirst();
+          return new RepositoryType(
+              type.simpleName(),
+              type.symbol(),
+              entity,
+              store(base, entity, catalogue).or(() -> storeOfModule(type)),
+              base);
+        });
   }
 
   /** Returns the method that {@code call} means, if the project declares it. */
@@ -145,16 +144,14 @@ record RepositoryType(
     return libraryParentsOf(type)
         .filter(
             parent -> parent.simpleName().endsWith("Repository") && parent.declaration().isEmpty())
-        .filter(
-            parent ->
-                LibraryName.SPRING_DATA_REPOSITORY.matches(parent.name())
-                    || (parent.arguments().size() == 2
-                        && store(parent, parent.elementType(), catalogue).isPresent()))
+        .filter(parent ->
+            LibraryName.SPRING_DATA_REPOSITORY.matches(parent.name())
+                || (parent.arguments().size() == 2
+                    && store(parent, parent.elementType(), catalogue).isPresent()))
         .findFirst()
-        .map(
-            parent ->
-                JavaType.library(parent.simpleName().contains("Reactive") ? REACTIVE_CRUD : CRUD)
-                    .withArguments(parent.arguments()));
+        .map(parent ->
+            JavaType.library(parent.simpleName().contains("Reactive") ? REACTIVE_CRUD : CRUD)
+                .withArguments(parent.arguments()));
   }
 
   /** Few modules of Spring Data are for relational databases. */
@@ -164,11 +161,10 @@ record RepositoryType(
         .filter(
             name -> !name.startsWith(COMMON) && LibraryName.SPRING_DATA_REPOSITORY.matches(name))
         .findFirst()
-        .map(
-            name ->
-                LibraryName.RELATIONAL_REPOSITORY.matches(name)
-                    ? EffectKind.ENTITY
-                    : EffectKind.DOCUMENT);
+        .map(name ->
+            LibraryName.RELATIONAL_REPOSITORY.matches(name)
+                ? EffectKind.ENTITY
+                : EffectKind.DOCUMENT);
   }
 
   private static Stream<JavaType> libraryParentsOf(JavaType type) {
@@ -181,13 +177,12 @@ record RepositoryType(
   private static JavaType filledIn(JavaType parent, TypeSymbol owner, JavaType type) {
     List<JavaType> arguments =
         parent.arguments().stream()
-            .map(
-                argument -> {
-                  int place = owner.declaration().typeParameters().indexOf(argument.name());
-                  return place >= 0 && place < type.arguments().size()
-                      ? type.arguments().get(place)
-                      : argument;
-                })
+            .map(argument -> {
+              int place = owner.declaration().typeParameters().indexOf(argument.name());
+              return place >= 0 && place < type.arguments().size()
+                  ? type.arguments().get(place)
+                  : argument;
+            })
             .toList();
     return parent.withArguments(arguments);
   }

@@ -38,10 +38,9 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
     return files
             .distinct()
             .flatMap(file -> project().typesIn(file).stream())
-            .flatMap(
-                type ->
-                    type.find(Expression.class)
-                        .filter(code -> maySave(new TypedExpression(code, type))))
+            .flatMap(type ->
+                type.find(Expression.class)
+                    .filter(code -> maySave(new TypedExpression(code, type))))
             .map(Expression::site)
             .distinct()
             .count()
@@ -79,11 +78,8 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
         && code.receiver()
             .flatMap(TypedExpression::ownField)
             .map(TypeSymbol.FieldSymbol::type)
-            .filter(
-                type ->
-                    type.symbol().isPresent()
-                        && !type.name().equals(save.typeName())
-                        && !stores(type))
+            .filter(type ->
+                type.symbol().isPresent() && !type.name().equals(save.typeName()) && !stores(type))
             .isEmpty();
   }
 
@@ -91,12 +87,11 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
   private boolean mayCascade(SourceFile file) {
     return project().typesIn(file).stream()
         .filter(type -> !type.equals(entity))
-        .anyMatch(
-            type ->
-                type.lineage().contains(entity)
-                    || type.declaration().fields().stream()
-                        .flatMap(field -> field.annotations().stream())
-                        .anyMatch(annotation -> annotation.member("cascade").isPresent()));
+        .anyMatch(type ->
+            type.lineage().contains(entity)
+                || type.declaration().fields().stream()
+                    .flatMap(field -> field.annotations().stream())
+                    .anyMatch(annotation -> annotation.member("cascade").isPresent()));
   }
 
   /** Returns whether a script, a change log or a statement in the code may insert rows. */
@@ -108,10 +103,9 @@ record RowMakers(TypeSymbol entity, Store table, Invocation save) {
             Stream.of("INSERT", "insert into", "insertInto")
                 .flatMap(word -> project().filesContaining(word).stream()))
         .map(file -> Words.relaxed(project().contentOf(file)))
-        .anyMatch(
-            text ->
-                (text.contains("insert") || text.contains("loaddata"))
-                    && names.stream().anyMatch(text::contains));
+        .anyMatch(text ->
+            (text.contains("insert") || text.contains("loaddata"))
+                && names.stream().anyMatch(text::contains));
   }
 
   private JavaProject project() {

@@ -67,13 +67,12 @@ record RowMaps(Invocation call) {
         Syntax.methodAround(call.site(), call.frame()).stream()
             .flatMap(method -> method.find(Expression.Call.class))
             .filter(use -> LISTING.contains(use.name()))
-            .flatMap(
-                use ->
-                    use
-                        .scope()
-                        .flatMap(Expression::simpleName)
-                        .flatMap(call.state()::variable)
-                        .stream());
+            .flatMap(use ->
+                use
+                    .scope()
+                    .flatMap(Expression::simpleName)
+                    .flatMap(call.state()::variable)
+                    .stream());
     List<ConfigMap> maps =
         Stream.concat(call.arguments().stream(), listed)
             .distinct()
@@ -84,9 +83,8 @@ record RowMaps(Invocation call) {
     if (maps.size() == 1 && (maps.get(0).complete() || CqlBuilders.isOfDriver(call))) {
       maps.get(0).entries().entrySet().stream()
           .sorted(
-              Comparator.comparing(
-                  entry ->
-                      ValueOrigins.of(entry.getValue().value(), call.state()).changesOnRetry()))
+              Comparator.comparing(entry ->
+                  ValueOrigins.of(entry.getValue().value(), call.state()).changesOnRetry()))
           .forEach(entry -> row.put(entry.getKey(), entry.getValue().value()));
     }
     return row.keySet().stream().allMatch(COLUMN.asMatchPredicate()) ? row : Map.of();

@@ -66,11 +66,10 @@ final class SavedObject {
         .flatMap(own -> own.lineage().stream())
         .flatMap(TypeSymbol::declaredFields)
         .map(field -> field.declaration().name())
-        .filter(
-            field ->
-                column.equals("id")
-                    ? mapping.identifierFields().equals(List.of(field))
-                    : WriteDetails.columnName(field).equals(column))
+        .filter(field ->
+            column.equals("id")
+                ? mapping.identifierFields().equals(List.of(field))
+                : WriteDetails.columnName(field).equals(column))
         .findFirst()
         .map(field -> valuesOf(field).findFirst().orElseGet(AbstractValue.Null::new));
   }
@@ -91,16 +90,12 @@ final class SavedObject {
   /** Returns whether each new object has this property, with a value that a retry has too. */
   boolean isGivenAgain(String property) {
     return instances.stream()
-        .allMatch(
-            instance ->
-                instance.fields().entrySet().stream()
-                    .filter(field -> field.getKey().equalsIgnoreCase(property))
-                    .map(field -> ValueOrigins.of(field.getValue(), invocation.state()))
-                    .anyMatch(
-                        value ->
-                            !value.parts().isEmpty()
-                                && !value.isUntraced()
-                                && !value.changesOnRetry()));
+        .allMatch(instance ->
+            instance.fields().entrySet().stream()
+                .filter(field -> field.getKey().equalsIgnoreCase(property))
+                .map(field -> ValueOrigins.of(field.getValue(), invocation.state()))
+                .anyMatch(value ->
+                    !value.parts().isEmpty() && !value.isUntraced() && !value.changesOnRetry()));
   }
 
   List<String> keyFields() {
@@ -117,18 +112,16 @@ final class SavedObject {
       Map<String, AbstractValue> fields = new LinkedHashMap<>(saved.get().fields());
       mapping
           .identifierField()
-          .filter(
-              id ->
-                  fields.containsKey(id)
-                      ? isUnset(fields.get(id))
-                      : mapping.identifier() == EntityMapping.Identifier.GENERATED
-                          && saved.get().isCreated())
-          .ifPresent(
-              id ->
-                  fields.put(
-                      id,
-                      new GeneratedId(simpleName(), EffectReporter.callOf(invocation) + "()." + id)
-                          .create(invocation.state())));
+          .filter(id ->
+              fields.containsKey(id)
+                  ? isUnset(fields.get(id))
+                  : mapping.identifier() == EntityMapping.Identifier.GENERATED
+                      && saved.get().isCreated())
+          .ifPresent(id ->
+              fields.put(
+                  id,
+                  new GeneratedId(simpleName(), EffectReporter.callOf(invocation) + "()." + id)
+                      .create(invocation.state())));
       fields.put(SAVED, CallObjects.constant("true"));
       if (Syntax.methodAround(invocation.site(), invocation.frame()).stream()
           .flatMap(method -> Syntax.handlersAround(invocation.site(), method))

@@ -57,10 +57,8 @@ final class SchemaFiles {
     SchemaFiles reader = new SchemaFiles(project, gaps);
     Stream.of(FileKind.SQL, FileKind.XML, FileKind.YAML, FileKind.JSON)
         .flatMap(kind -> project.sources().files(kind).stream())
-        .filter(
-            file ->
-                FileKind.SQL.isOf(file.path())
-                    || project.contentOf(file).contains("databaseChangeLog"))
+        .filter(file ->
+            FileKind.SQL.isOf(file.path()) || project.contentOf(file).contains("databaseChangeLog"))
         .sorted(Comparator.comparing(SourceFile::path, MigrationPaths.ORDER))
         .forEach(file -> reader.files.put(file.path(), file));
     reader.entryPoints().forEach(reader::run);
@@ -73,12 +71,11 @@ final class SchemaFiles {
         files.values().stream().flatMap(this::includedBy).collect(Collectors.toSet());
     List<SourceFile> roots = roots();
     return files.values().stream()
-        .filter(
-            file ->
-                roots.contains(file)
-                    || (!included.contains(file.path())
-                        && !MigrationPaths.isUndo(file.path())
-                        && (roots.isEmpty() || !isOfLiquibase(file))))
+        .filter(file ->
+            roots.contains(file)
+                || (!included.contains(file.path())
+                    && !MigrationPaths.isUndo(file.path())
+                    && (roots.isEmpty() || !isOfLiquibase(file))))
         .toList();
   }
 
@@ -108,11 +105,10 @@ final class SchemaFiles {
 
   private Stream<String> includedBy(SourceFile file) {
     return partsOf(file).stream()
-        .flatMap(
-            part ->
-                part instanceof ChangeLogs.Include include
-                    ? MigrationPaths.resolve(include, file.path(), files.keySet()).stream()
-                    : Stream.<String>empty())
+        .flatMap(part ->
+            part instanceof ChangeLogs.Include include
+                ? MigrationPaths.resolve(include, file.path(), files.keySet()).stream()
+                : Stream.<String>empty())
         .filter(path -> !path.equals(file.path()));
   }
 

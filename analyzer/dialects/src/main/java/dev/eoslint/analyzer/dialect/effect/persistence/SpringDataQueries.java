@@ -119,12 +119,11 @@ record SpringDataQueries(EffectReporter reporter) {
     return deletes
         ? Optional.of(WriteDescription.set())
         : annotation(method, "Procedure")
-            .map(
-                procedure ->
-                    WriteDescription.unknown(
-                        OperationName.of(invocation.method()).mayAdd()
-                            ? Basis.UNKNOWN_CODE
-                            : Basis.UNKNOWN_EFFECT));
+            .map(procedure ->
+                WriteDescription.unknown(
+                    OperationName.of(invocation.method()).mayAdd()
+                        ? Basis.UNKNOWN_CODE
+                        : Basis.UNKNOWN_EFFECT));
   }
 
   private static WriteDescription ofDocuments(

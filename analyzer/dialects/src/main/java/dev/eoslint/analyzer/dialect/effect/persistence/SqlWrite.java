@@ -260,10 +260,8 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
             ? details(invocation.state()).answering(WriteDetails.Answer.UNKNOWN)
             : details(invocation.state());
     writeKind(judged.repetition(), invocation)
-        .map(
-            kind ->
-                new Write(
-                    store, kind, Optional.empty(), Optional.empty(), marks(invocation), details))
+        .map(kind ->
+            new Write(store, kind, Optional.empty(), Optional.empty(), marks(invocation), details))
         .ifPresentOrElse(
             write -> reporter.writes(write, call, invocation),
             () -> StoreLog.changesAmount(store, details, invocation));
@@ -275,11 +273,10 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     Optional<String> writtenBack = writtenBack(invocation);
     Set<String> amounts = shape.addedColumns();
     return shape.updatedColumns().stream()
-        .filter(
-            column ->
-                IdempotencyNames.isBookkeeping(column)
-                    || !(amounts.contains(column)
-                        || writtenBack.filter(column::equalsIgnoreCase).isPresent()))
+        .filter(column ->
+            IdempotencyNames.isBookkeeping(column)
+                || !(amounts.contains(column)
+                    || writtenBack.filter(column::equalsIgnoreCase).isPresent()))
         .collect(Collectors.toSet());
   }
 
@@ -297,11 +294,10 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
         values.isEmpty() ? List.of() : WhereClause.criteriaOf(sql, constants(state));
     values
         .entrySet()
-        .removeIf(
-            set ->
-                set.getValue().isPresent()
-                    && demanded.contains(
-                        Criterion.against(set.getKey(), Operator.IN, List.of(set.getValue()))));
+        .removeIf(set ->
+            set.getValue().isPresent()
+                && demanded.contains(
+                    Criterion.against(set.getKey(), Operator.IN, List.of(set.getValue()))));
     return values;
   }
 
@@ -325,11 +321,10 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     Placeholders bound = placeholders(call.state());
     Map<String, String> prefixes = new HashMap<>();
     (bound.keys().isEmpty() ? bound.values() : bound.keys())
-        .forEach(
-            (column, place) ->
-                parameterAt(place, bound.count(), call)
-                    .flatMap(Draft::prefixOf)
-                    .ifPresent(prefix -> prefixes.put(column, prefix)));
+        .forEach((column, place) ->
+            parameterAt(place, bound.count(), call)
+                .flatMap(Draft::prefixOf)
+                .ifPresent(prefix -> prefixes.put(column, prefix)));
     return prefixes;
   }
 
@@ -337,14 +332,12 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
   private List<AbstractValue> keys(Invocation call) {
     BoundParameters named = new BoundParameters(draft, call.state());
     return onlyText(call.state()).map(text -> BoundColumns.keysOf(text, statement)).stream()
-        .flatMap(
-            bound ->
-                bound.keys().values().stream()
-                    .flatMap(
-                        place ->
-                            parameterAt(place, bound.count(), call)
-                                .or(() -> named.valueOf(place))
-                                .stream()))
+        .flatMap(bound ->
+            bound.keys().values().stream()
+                .flatMap(place ->
+                    parameterAt(place, bound.count(), call)
+                        .or(() -> named.valueOf(place))
+                        .stream()))
         .toList();
   }
 
@@ -455,10 +448,9 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
 
   private boolean hasKey(Invocation call) {
     return statement.insert().stream()
-        .anyMatch(
-            insert ->
-                call.engine().semantics(TableKeys.class).stream()
-                    .anyMatch(keys -> keys.hasKey(table(), insert.columns())));
+        .anyMatch(insert ->
+            call.engine().semantics(TableKeys.class).stream()
+                .anyMatch(keys -> keys.hasKey(table(), insert.columns())));
   }
 
   /** Beside a Kafka transaction, stored offsets only count if some code resumes from them. */

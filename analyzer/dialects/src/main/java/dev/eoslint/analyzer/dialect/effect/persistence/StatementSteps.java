@@ -41,11 +41,10 @@ public record StatementSteps(
       case SQL ->
           objects
               .argument(step, 0)
-              .or(
-                  () ->
-                      Optional.of(step.text())
-                          .filter(text -> !text.isEmpty())
-                          .map(CallObjects::constant))
+              .or(() ->
+                  Optional.of(step.text())
+                      .filter(text -> !text.isEmpty())
+                      .map(CallObjects::constant))
               .ifPresent(this::sql);
       case TABLE -> objects.argument(step, 0).ifPresent(this::insertInto);
       case CHAIN -> JooqStatements.add(invocation, draft);
@@ -131,9 +130,8 @@ public record StatementSteps(
     AbstractValue last = rest.get(rest.size() - 1);
     Optional<MethodSymbol> setter =
         invocation.state().object(last, HeapObject.Instance.class).stream()
-            .flatMap(
-                object ->
-                    object.type().declaredMethods(method -> method.name().equals("setValues")))
+            .flatMap(object ->
+                object.type().declaredMethods(method -> method.name().equals("setValues")))
             .findFirst();
     if (setter.isPresent()) {
       AbstractValue prepared = objects.emptyObject("java.sql.PreparedStatement");

@@ -22,10 +22,9 @@ final class UniqueConstraints {
     List<Variable> fields = variablesOf(entity);
     Stream<List<String>> onFields =
         fields.stream()
-            .filter(
-                field ->
-                    field.annotations().stream()
-                        .anyMatch(each -> isUnique(each) && appliesTo(each, field)))
+            .filter(field ->
+                field.annotations().stream()
+                    .anyMatch(each -> isUnique(each) && appliesTo(each, field)))
             .map(field -> List.of(field.name()));
     Stream<List<String>> onClasses =
         entity.lineage().stream()
@@ -38,12 +37,11 @@ final class UniqueConstraints {
 
   private static Stream<List<String>> columnsOfKeys(TypeSymbol type) {
     return type.declaration().annotations().stream()
-        .flatMap(
-            annotation ->
-                Stream.concat(
-                    Stream.of(annotation),
-                    AnnotationMembers.nested(annotation, "uniqueConstraints", "indexes", "value")
-                        .stream()))
+        .flatMap(annotation ->
+            Stream.concat(
+                Stream.of(annotation),
+                AnnotationMembers.nested(annotation, "uniqueConstraints", "indexes", "value")
+                    .stream()))
         .filter(UniqueConstraints::isUnique)
         .map(key -> ConstantTexts.in(key, type, "columnNames", "columnList", "def"));
   }
@@ -83,12 +81,10 @@ final class UniqueConstraints {
             .map(Words::relaxed)
             .collect(Collectors.toSet());
     return entity.lineage().stream()
-        .flatMap(
-            owner ->
-                owner.declaration().fields().stream()
-                    .filter(
-                        field ->
-                            namesOf(field, owner).map(Words::relaxed).anyMatch(columns::contains)))
+        .flatMap(owner ->
+            owner.declaration().fields().stream()
+                .filter(
+                    field -> namesOf(field, owner).map(Words::relaxed).anyMatch(columns::contains)))
         .map(Variable::name)
         .toList();
   }

@@ -83,12 +83,11 @@ record UniqueKeys(
     return (object.isCreatedHere() && object.valuesOf(field).findAny().isEmpty())
         || object
             .valuesOf(field)
-            .anyMatch(
-                value ->
-                    refersToGeneratedId(field)
-                        ? !isLoadedRow(value)
-                        : value.references().isEmpty()
-                            && ValueOrigins.of(value, invocation.state()).isUntraced());
+            .anyMatch(value ->
+                refersToGeneratedId(field)
+                    ? !isLoadedRow(value)
+                    : value.references().isEmpty()
+                        && ValueOrigins.of(value, invocation.state()).isUntraced());
   }
 
   /**

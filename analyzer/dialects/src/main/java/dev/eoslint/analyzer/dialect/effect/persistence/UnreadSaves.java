@@ -40,9 +40,8 @@ public record UnreadSaves(EntityMappings mappings) implements LibrarySemantics {
         .projectTypeOf(entity)
         .filter(mappings::isEntity)
         .or(() -> entityOfReceiver(call))
-        .filter(
-            type ->
-                LibraryName.UPSERTING_METHOD.matches(call.method().replace(type.displayName(), "")))
+        .filter(type ->
+            LibraryName.UPSERTING_METHOD.matches(call.method().replace(type.displayName(), "")))
         .flatMap(type -> rowOfRetry(entity, type, call));
   }
 

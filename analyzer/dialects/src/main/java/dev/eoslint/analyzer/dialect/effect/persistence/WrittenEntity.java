@@ -87,13 +87,12 @@ final class WrittenEntity {
     return write
         .guardedBy(
             overtakenDelete()
-                .map(
-                    delete ->
-                        new IdempotencyEvidence(
-                            delete.evidence().site(),
-                            "Hibernate inserts before it runs '%s'".formatted(delete.call()),
-                            false,
-                            IdempotencyEvidence.Kind.QUEUED_DELETE)))
+                .map(delete ->
+                    new IdempotencyEvidence(
+                        delete.evidence().site(),
+                        "Hibernate inserts before it runs '%s'".formatted(delete.call()),
+                        false,
+                        IdempotencyEvidence.Kind.QUEUED_DELETE)))
         .meeting(mapping.client().conflict(keys.otherKey(), invocation));
   }
 
@@ -109,10 +108,9 @@ final class WrittenEntity {
    */
   private Optional<Replacement> overtakenDelete() {
     return replacement()
-        .filter(
-            it ->
-                it.removal() == Replacements.Removal.AT_FLUSH
-                    && keys.otherKey() == SecondRun.OtherKey.STABLE);
+        .filter(it ->
+            it.removal() == Replacements.Removal.AT_FLUSH
+                && keys.otherKey() == SecondRun.OtherKey.STABLE);
   }
 
   private Optional<Replacement> replacement() {
@@ -302,13 +300,12 @@ final class WrittenEntity {
       if (missed.isPresent() || !object.isLoaded()) {
         return WriteDescription.unknown(Basis.UNKNOWN_ROW)
             .guardedBy(
-                missed.map(
-                    lookup ->
-                        new IdempotencyEvidence(
-                            lookup.site(),
-                            "'%s' has found no row".formatted(lookup.call()),
-                            false,
-                            IdempotencyEvidence.Kind.MISSING_ROW)));
+                missed.map(lookup ->
+                    new IdempotencyEvidence(
+                        lookup.site(),
+                        "'%s' has found no row".formatted(lookup.call()),
+                        false,
+                        IdempotencyEvidence.Kind.MISSING_ROW)));
       }
     }
     ValueOrigins key =
@@ -376,11 +373,9 @@ final class WrittenEntity {
     return Checks.among(entity.sources(), invocation.state()).stream()
             .anyMatch(query -> query.kind() == Check.Kind.LOOKUP)
         && mapping.uniqueKeys().stream()
-            .anyMatch(
-                key ->
-                    key.stream()
-                        .allMatch(
-                            field ->
-                                object.valuesOf(field).anyMatch(it -> !it.sources().isEmpty())));
+            .anyMatch(key ->
+                key.stream()
+                    .allMatch(
+                        field -> object.valuesOf(field).anyMatch(it -> !it.sources().isEmpty())));
   }
 }

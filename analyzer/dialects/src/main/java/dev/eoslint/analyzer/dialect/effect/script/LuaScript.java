@@ -53,13 +53,12 @@ final class LuaScript {
         COMMAND
             .matcher(code)
             .results()
-            .map(
-                call ->
-                    new Command(
-                        Objects.requireNonNullElse(call.group(2), "").toUpperCase(Locale.ROOT),
-                        call.group(1) != null,
-                        call.start(),
-                        call.end()))
+            .map(call ->
+                new Command(
+                    Objects.requireNonNullElse(call.group(2), "").toUpperCase(Locale.ROOT),
+                    call.group(1) != null,
+                    call.start(),
+                    call.end()))
             .toList();
   }
 
@@ -73,13 +72,12 @@ final class LuaScript {
       return Optional.empty();
     }
     return commands.stream()
-        .filter(
-            command ->
-                adds(command)
-                    && !replaces(command)
-                    && !addsAnswerOfWrite(command)
-                    && !mayBeCheck(command)
-                    && (!mayBeGuarded(command) || onlyTestsAmounts()))
+        .filter(command ->
+            adds(command)
+                && !replaces(command)
+                && !addsAnswerOfWrite(command)
+                && !mayBeCheck(command)
+                && (!mayBeGuarded(command) || onlyTestsAmounts()))
         .map(Command::name)
         .findFirst();
   }
@@ -100,9 +98,8 @@ final class LuaScript {
   private boolean mayBeGuarded(Command command) {
     boolean inAnyOrder = FUNCTION.matcher(code).region(0, command.start()).find();
     return commands.stream()
-        .anyMatch(
-            other ->
-                inAnyOrder ? other.answers() && !other.equals(command) : mayDecide(other, command));
+        .anyMatch(other ->
+            inAnyOrder ? other.answers() && !other.equals(command) : mayDecide(other, command));
   }
 
   private boolean mayDecide(Command question, Command later) {
@@ -121,29 +118,24 @@ final class LuaScript {
   /** A script may clear a key and fill it anew, or move an element to the front of its list. */
   private boolean replaces(Command command) {
     return commands.stream()
-        .anyMatch(
-            earlier ->
-                earlier.start() < command.start()
-                    && RESETTING.contains(earlier.name())
-                    && keyOf(earlier).equals(keyOf(command)));
+        .anyMatch(earlier ->
+            earlier.start() < command.start()
+                && RESETTING.contains(earlier.name())
+                && keyOf(earlier).equals(keyOf(command)));
   }
 
   /** The amount may be what SADD has answered, which is 0 in a retry. */
   private boolean addsAnswerOfWrite(Command command) {
     return command.name().contains("CRBY")
         && commands.stream()
-            .filter(
-                earlier ->
-                    earlier.answers()
-                        && earlier.start() < command.start()
-                        && !adds(earlier)
-                        && !WITHOUT_MARK.contains(earlier.name()))
+            .filter(earlier ->
+                earlier.answers()
+                    && earlier.start() < command.start()
+                    && !adds(earlier)
+                    && !WITHOUT_MARK.contains(earlier.name()))
             .flatMap(earlier -> ASSIGNED.matcher(code).region(0, earlier.start()).results())
-            .anyMatch(
-                variable ->
-                    WORD_BREAK
-                        .splitAsStream(argumentsOf(command))
-                        .anyMatch(variable.group(1)::equals));
+            .anyMatch(variable ->
+                WORD_BREAK.splitAsStream(argumentsOf(command)).anyMatch(variable.group(1)::equals));
   }
 
   private List<String> keyOf(Command command) {

@@ -18,15 +18,13 @@ public final class RedisScripts {
         .text()
         .filter(LuaScript::isOne)
         .or(() -> ScriptSources.of(call, index))
-        .flatMap(
-            source ->
-                LuaScript.isOne(source)
-                    ? Optional.of(source)
-                    : read(source, call.frame().type().project()))
+        .flatMap(source ->
+            LuaScript.isOne(source)
+                ? Optional.of(source)
+                : read(source, call.frame().type().project()))
         .flatMap(text -> new LuaScript(text).repeatedCommand())
-        .map(
-            command ->
-                WriteDescription.add("a retry runs the script's %s again".formatted(command)));
+        .map(command ->
+            WriteDescription.add("a retry runs the script's %s again".formatted(command)));
   }
 
   /** Several modules may hold a file of one name, which is only read if they agree. */

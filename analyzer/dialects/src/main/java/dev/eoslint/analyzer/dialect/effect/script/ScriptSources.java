@@ -105,11 +105,10 @@ final class ScriptSources {
     return variable.type().simpleName().endsWith(SCRIPT_TYPE)
         && (in.declaration().fields().contains(variable)
             || in.declaration().methods().stream()
-                .anyMatch(
-                    method ->
-                        method.isConstructor()
-                            && !method.isGenerated()
-                            && method.parameters().contains(variable)));
+                .anyMatch(method ->
+                    method.isConstructor()
+                        && !method.isGenerated()
+                        && method.parameters().contains(variable)));
   }
 
   /** Spring takes the only bean of the type, or else the one that has the name. */
@@ -118,12 +117,10 @@ final class ScriptSources {
     List<MethodSymbol> all =
         in.project()
             .typesMentioning(SCRIPT_TYPE)
-            .flatMap(
-                type ->
-                    type.declaredMethods(
-                        method ->
-                            method.hasAnnotation("Bean")
-                                && method.returnType().simpleName().endsWith(SCRIPT_TYPE)))
+            .flatMap(type ->
+                type.declaredMethods(method ->
+                    method.hasAnnotation("Bean")
+                        && method.returnType().simpleName().endsWith(SCRIPT_TYPE)))
             .toList();
     List<MethodSymbol> chosen =
         all.size() == 1 ? all : all.stream().filter(bean -> nameOf(bean).equals(name)).toList();

@@ -212,11 +212,10 @@ final class Assignments {
       List<Tokens> terms = value.splitAt(operators);
       if (terms.size() > 1) {
         return IntStream.range(0, terms.size())
-            .mapToObj(
-                index ->
-                    isOldValue(terms.get(index), target)
-                        ? Optional.of(value.get(operators[Math.max(index - 1, 0)]).text())
-                        : change(terms.get(index), target))
+            .mapToObj(index ->
+                isOldValue(terms.get(index), target)
+                    ? Optional.of(value.get(operators[Math.max(index - 1, 0)]).text())
+                    : change(terms.get(index), target))
             .flatMap(Optional::stream)
             .findFirst();
       }

@@ -59,12 +59,11 @@ public final class BoundColumns {
               .map(name -> WriteDetails.columnName(name.name()))
               .toList();
       new TreeMap<>(statement.row().placeholders())
-          .forEach(
-              (column, place) -> {
-                if (target.contains(WriteDetails.columnName(column))) {
-                  keys.put(column, place);
-                }
-              });
+          .forEach((column, place) -> {
+            if (target.contains(WriteDetails.columnName(column))) {
+              keys.put(column, place);
+            }
+          });
     } else if (!tokens.isWord(0, "INSERT")) {
       int first = tokens.findAny(List.of("WHERE"), 0) + 2;
       int position = tokens.between(0, first).questionMarks();

@@ -79,10 +79,9 @@ record ChangedRow(
     } else if (rest.isWord(0, "BETWEEN") && !negated && rest.split("AND").size() == 2) {
       List<Tokens> bounds = rest.from(1).split("AND");
       return compare(left, Operator.AT_LEAST, negated, bounds.get(0))
-          .flatMap(
-              lower ->
-                  compare(left, Operator.AT_MOST, negated, bounds.get(1))
-                      .map(upper -> Rematch.ofAll(List.of(lower, upper))));
+          .flatMap(lower ->
+              compare(left, Operator.AT_MOST, negated, bounds.get(1))
+                  .map(upper -> Rematch.ofAll(List.of(lower, upper))));
     } else if (rest.get(0).isWord()) {
       boolean not = rest.isWord(0, "NOT");
       Tokens list = rest.from(not ? 2 : 1);
@@ -141,10 +140,9 @@ record ChangedRow(
   private Optional<Rematch> compare(
       Tokens tested, Operator operator, boolean negated, List<Operand> values) {
     return column(tested)
-        .map(
-            column ->
-                new Comparison(column.name(), negated ? operator.negated() : operator, values)
-                    .after(changeOf(column)));
+        .map(column ->
+            new Comparison(column.name(), negated ? operator.negated() : operator, values)
+                .after(changeOf(column)));
   }
 
   /** Returns the changed column that an expression reads, with or without a default for null. */

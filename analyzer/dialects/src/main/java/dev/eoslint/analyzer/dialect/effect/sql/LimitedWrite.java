@@ -121,11 +121,9 @@ public final class LimitedWrite {
   /** Returns whether a condition compares the primary key with a parameter. */
   private boolean namesKey(Tokens where) {
     return columnsWithParameter(where)
-        .anyMatch(
-            column ->
-                Guess.KEY_COLUMN.matches(column)
-                    || List.of(table + "_id", table.replaceFirst("s$", "") + "_id")
-                        .contains(column));
+        .anyMatch(column ->
+            Guess.KEY_COLUMN.matches(column)
+                || List.of(table + "_id", table.replaceFirst("s$", "") + "_id").contains(column));
   }
 
   private static Stream<String> columnsWithParameter(Tokens where) {

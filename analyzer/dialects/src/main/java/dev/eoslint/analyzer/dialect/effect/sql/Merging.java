@@ -71,9 +71,8 @@ public record Merging(ColumnTypes types, boolean sameParameters) {
         .mapToObj(items::get)
         .flatMap(key -> IntStream.range(0, key.size()).mapToObj(key::get))
         .filter(Token::isWord)
-        .anyMatch(
-            word ->
-                LibraryName.SQL_RANDOM_FUNCTION.matches(word.name())
-                    || LibraryName.SQL_CLOCK_FUNCTION.matches(word.name()));
+        .anyMatch(word ->
+            LibraryName.SQL_RANDOM_FUNCTION.matches(word.name())
+                || LibraryName.SQL_CLOCK_FUNCTION.matches(word.name()));
   }
 }

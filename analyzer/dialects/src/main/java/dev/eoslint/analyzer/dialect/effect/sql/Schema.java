@@ -123,12 +123,11 @@ public final class Schema {
   public Optional<List<List<String>>> secondaryKeys(String table) {
     return Optional.of(plain(table))
         .filter(created::contains)
-        .map(
-            name ->
-                keys.getOrDefault(name, List.of()).stream()
-                    .filter(key -> !key.primary())
-                    .map(Key::columns)
-                    .toList());
+        .map(name ->
+            keys.getOrDefault(name, List.of()).stream()
+                .filter(key -> !key.primary())
+                .map(Key::columns)
+                .toList());
   }
 
   private void readTable(Tokens statement, int name) {
@@ -217,9 +216,8 @@ public final class Schema {
   private void dropIndex(Tokens statement) {
     String name = wordAt(statement, nameIndex(statement, 1));
     Optional<String> table = statement.nameAfter("ON", 0);
-    keys.forEach(
-        (owner, all) ->
-            all.removeIf(key -> key.isCalled(name) && table.orElse(owner).equals(owner)));
+    keys.forEach((owner, all) ->
+        all.removeIf(key -> key.isCalled(name) && table.orElse(owner).equals(owner)));
   }
 
   private List<Key> keysOf(String table) {
@@ -248,12 +246,11 @@ public final class Schema {
         .mapToObj(part::inside)
         .flatMap(list -> list.split(",").stream())
         // Cassandra puts the columns of a partition key into parentheses of their own.
-        .flatMap(
-            item ->
-                (part.isWord(keyword, "PRIMARY") && item.isSymbol(0, "(")
-                        ? item.inside(0).split(",")
-                        : List.of(item))
-                    .stream())
+        .flatMap(item ->
+            (part.isWord(keyword, "PRIMARY") && item.isSymbol(0, "(")
+                    ? item.inside(0).split(",")
+                    : List.of(item))
+                .stream())
         .map(Schema::columnOf)
         .toList();
   }
@@ -269,10 +266,9 @@ public final class Schema {
 
   private static int nameIndex(Tokens statement, int keyword) {
     return IntStream.iterate(keyword + 1, index -> index + 1)
-        .filter(
-            index ->
-                !Set.of("if", "not", "exists", "only", "concurrently", "column")
-                    .contains(wordAt(statement, index)))
+        .filter(index ->
+            !Set.of("if", "not", "exists", "only", "concurrently", "column")
+                .contains(wordAt(statement, index)))
         .findFirst()
         .orElseThrow();
   }

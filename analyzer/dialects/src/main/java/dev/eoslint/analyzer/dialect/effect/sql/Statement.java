@@ -106,10 +106,8 @@ public record Statement(
     }
     List<Statement> unsafe =
         parts.stream()
-            .filter(
-                part ->
-                    part.operation == WriteOperation.ADD
-                        || part.operation == WriteOperation.UNKNOWN)
+            .filter(part ->
+                part.operation == WriteOperation.ADD || part.operation == WriteOperation.UNKNOWN)
             .toList();
     if (unsafe.isEmpty()) {
       return repeats(table);

@@ -237,12 +237,11 @@ final class Tokens {
     return !isTooDeep()
         && !anyHoleBesidesValues()
         && (isEmpty() || endsOperand(size() - 1))
-        && outermost(
-                index ->
-                    get(index).isWord()
-                        && !isKeyword(index)
-                        && endsOperand(index - 1)
-                        && !isKeyword(index - 1))
+        && outermost(index ->
+                get(index).isWord()
+                    && !isKeyword(index)
+                    && endsOperand(index - 1)
+                    && !isKeyword(index - 1))
             .findAny()
             .isEmpty();
   }
@@ -250,9 +249,8 @@ final class Tokens {
   /** Returns whether an operator after {@code index} has a left operand. */
   boolean endsOperand(int index) {
     return at(index)
-        .filter(
-            token ->
-                token.kind() != Token.Kind.SYMBOL || token.isSymbol(")") || token.isSymbol("}"))
+        .filter(token ->
+            token.kind() != Token.Kind.SYMBOL || token.isSymbol(")") || token.isSymbol("}"))
         .isPresent();
   }
 

@@ -91,10 +91,9 @@ public final class Batches {
             .object(value, LibraryObject.class)
             .map(LibraryObject::type)
             .or(() -> value instanceof Opaque opaque ? opaque.type() : Optional.empty());
-    return type.filter(
-            known ->
-                known.is("java.time.Duration")
-                    || known.is(KafkaTypes.CONSUMERS + "OffsetCommitCallback"))
+    return type.filter(known ->
+            known.is("java.time.Duration")
+                || known.is(KafkaTypes.CONSUMERS + "OffsetCommitCallback"))
         .isPresent();
   }
 }

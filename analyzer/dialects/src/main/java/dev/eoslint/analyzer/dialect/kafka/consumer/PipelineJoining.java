@@ -30,9 +30,8 @@ public record PipelineJoining(FactCollector facts) {
     scope.addConsumer(id);
     polls.stream()
         .flatMap(poll -> poll.round().committed().stream())
-        .forEach(
-            earlier ->
-                facts.protocol().addCommitBeside(earlier, path, id, scope, /* committed= */ false));
+        .forEach(earlier ->
+            facts.protocol().addCommitBeside(earlier, path, id, scope, /* committed= */ false));
     Rounds.change(id, invocation.state(), round -> round.in(scope));
   }
 
@@ -45,10 +44,9 @@ public record PipelineJoining(FactCollector facts) {
     return frame.type().declaration().methods().stream()
         .filter(method -> method.site().contains(poll.site()))
         .filter(method -> CalledNames.in(method).contains("sendOffsetsToTransaction"))
-        .anyMatch(
-            method ->
-                !frame.entered().contains(new MethodSymbol(frame.type(), method))
-                    || (other.producer().isEmpty() && !method.site().contains(other.begin())));
+        .anyMatch(method ->
+            !frame.entered().contains(new MethodSymbol(frame.type(), method))
+                || (other.producer().isEmpty() && !method.site().contains(other.begin())));
   }
 
   /** A loop around the begin that does not poll begins several transactions for one poll. */

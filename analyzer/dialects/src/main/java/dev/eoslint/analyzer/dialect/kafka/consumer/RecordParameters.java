@@ -64,10 +64,9 @@ public final class RecordParameters {
     List<Integer> consumers =
         AbstractValue.referencesOf(inScope).stream()
             .distinct()
-            .filter(
-                id ->
-                    KafkaTypes.isConsumer(
-                        state.object(id, LibraryObject.class).map(LibraryObject::type)))
+            .filter(id ->
+                KafkaTypes.isConsumer(
+                    state.object(id, LibraryObject.class).map(LibraryObject::type)))
             .toList();
     return consumers.size() == 1 ? Optional.of(consumers.get(0)) : Optional.empty();
   }

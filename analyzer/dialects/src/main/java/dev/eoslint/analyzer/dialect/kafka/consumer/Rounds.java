@@ -62,10 +62,7 @@ public final class Rounds {
   private static boolean isOpen(ScopeFact scope, State state) {
     return state.allStatuses(InTransaction.class).stream()
         .filter(open -> open.scope() == scope)
-        .anyMatch(
-            open ->
-                open.caught()
-                    .filter(it -> it.exception().equals(KafkaExceptions.WAKEUP))
-                    .isEmpty());
+        .anyMatch(open ->
+            open.caught().filter(it -> it.exception().equals(KafkaExceptions.WAKEUP)).isEmpty());
   }
 }

@@ -56,11 +56,10 @@ public final class StartupPolls {
         if (!invocation.frame().loops().isEmpty() || invocation.method().equals("seek")) {
           controlled.add(creation);
         }
-        state.changeAllStatuses(
-            status ->
-                status instanceof Discarded records && records.consumer() == consumer
-                    ? new Repositioned()
-                    : status);
+        state.changeAllStatuses(status ->
+            status instanceof Discarded records && records.consumer() == consumer
+                ? new Repositioned()
+                : status);
       }
       case "commitSync", "commitAsync" -> {
         if (!controlled.contains(creation) && !PlainLoops.givesOffsets(invocation)) {

@@ -33,15 +33,14 @@ public record Subscriptions(FactCollector facts) {
   public static Subscription of(int consumer, State state) {
     Set<Subscription> all =
         state.statuses(consumer).stream()
-            .map(
-                status -> {
-                  if (status instanceof ConsumerTypestate.Idle idle) {
-                    return idle.subscription();
-                  }
-                  return status instanceof ConsumerTypestate.Polled polled
-                      ? polled.subscription()
-                      : Subscription.UNSEEN;
-                })
+            .map(status -> {
+              if (status instanceof ConsumerTypestate.Idle idle) {
+                return idle.subscription();
+              }
+              return status instanceof ConsumerTypestate.Polled polled
+                  ? polled.subscription()
+                  : Subscription.UNSEEN;
+            })
             .collect(Collectors.toSet());
     return all.size() > 1
         ? Subscription.EITHER

@@ -23,9 +23,8 @@ public record ConsumerCommits(FactCollector facts, PlainLoops loops) {
         new Action.OffsetCommit(
             invocation.site(), Action.Means.CONSUMER, invocation.frame().path());
     OpenTransactions.around(invocation.state(), invocation.frame())
-        .forEach(
-            transaction ->
-                transaction.scope().add(OpenTransactions.relativeTo(commit, transaction)));
+        .forEach(transaction ->
+            transaction.scope().add(OpenTransactions.relativeTo(commit, transaction)));
 
     noteBesideTransaction(consumer, invocation);
     Rounds.change(consumer, invocation.state(), round -> round.committedAt(invocation.site()));

@@ -33,13 +33,9 @@ public final class LastOffsets {
       AbstractValue offsets, State state, Site commit, Frame frame) {
     return Sources.reachable(offsets, state).stream()
         .flatMap(object -> state.statuses(object, LastOffset.class).stream())
-        .map(
-            last ->
-                new PollingFault(
-                    PollingFault.Kind.OFFSET_OF_LAST_RECORD,
-                    last.creation(),
-                    commit,
-                    frame.path()));
+        .map(last ->
+            new PollingFault(
+                PollingFault.Kind.OFFSET_OF_LAST_RECORD, last.creation(), commit, frame.path()));
   }
 
   /** Notes the offsets that {@code invocation} sends to a transaction and that skip records. */

@@ -104,15 +104,14 @@ public final class OffsetHoles {
     return around.stream()
         .map(Enclosing::method)
         .distinct()
-        .flatMap(
-            method ->
+        .flatMap(method ->
+            Stream.concat(
+                Stream.concat(Stream.of(method.owner()), method.owner().outer().stream()),
                 Stream.concat(
-                    Stream.concat(Stream.of(method.owner()), method.owner().outer().stream()),
-                    Stream.concat(
-                            method.parameterTypes(),
-                            method.owner().declaration().fields().stream()
-                                .map(field -> method.owner().resolve(field.type())))
-                        .flatMap(type -> type.symbol().stream())))
+                        method.parameterTypes(),
+                        method.owner().declaration().fields().stream()
+                            .map(field -> method.owner().resolve(field.type())))
+                    .flatMap(type -> type.symbol().stream())))
         .distinct()
         .toList();
   }
@@ -140,15 +139,13 @@ public final class OffsetHoles {
     return sides.stream().anyMatch(origins::hasEndOffset)
         && sides.stream().anyMatch(origins::hasOffsetOfRecord)
         && sides.stream()
-            .allMatch(
-                side ->
-                    isZeroOrOne(side.expression())
-                        || origins.hasEndOffset(side)
-                        || origins.hasOffsetOfRecord(side))
+            .allMatch(side ->
+                isZeroOrOne(side.expression())
+                    || origins.hasEndOffset(side)
+                    || origins.hasOffsetOfRecord(side))
         && sides.stream()
-            .anyMatch(
-                side ->
-                    OffsetOrigins.isNumber(side.expression(), "1") || origins.hasStepOfOne(side));
+            .anyMatch(side ->
+                OffsetOrigins.isNumber(side.expression(), "1") || origins.hasStepOfOne(side));
   }
 
   private static boolean isZeroOrOne(Expression code) {

@@ -35,10 +35,9 @@ final class OffsetOrigins {
     return hasRecords(code)
         && (code.expression().site().equals(poll)
             || code.local()
-                .filter(
-                    local ->
-                        Set.of("ConsumerRecords", "var")
-                            .contains(local.declaration().type().simpleName()))
+                .filter(local ->
+                    Set.of("ConsumerRecords", "var")
+                        .contains(local.declaration().type().simpleName()))
                 .isPresent());
   }
 
@@ -53,11 +52,10 @@ final class OffsetOrigins {
   /** Returns whether it adds or subtracts one, as between the last record and the end offset. */
   boolean hasStepOfOne(TypedExpression code) {
     return slices.of(code).stream()
-        .anyMatch(
-            each ->
-                each.expression() instanceof Expression.Binary sum
-                    && Set.of("+", "-").contains(sum.operator())
-                    && (isNumber(sum.left(), "1") || isNumber(sum.right(), "1")));
+        .anyMatch(each ->
+            each.expression() instanceof Expression.Binary sum
+                && Set.of("+", "-").contains(sum.operator())
+                && (isNumber(sum.left(), "1") || isNumber(sum.right(), "1")));
   }
 
   static boolean isNumber(Expression code, String digits) {
@@ -91,9 +89,8 @@ final class OffsetOrigins {
     Site site = code.expression().site();
     return Syntax.declaredAround(site, code.in()).stream()
         .flatMap(method -> method.find(Expression.Call.class))
-        .anyMatch(
-            call ->
-                call.name().equals(name)
-                    && (call.site().compareTo(site) < 0 || site.contains(call.site())));
+        .anyMatch(call ->
+            call.name().equals(name)
+                && (call.site().compareTo(site) < 0 || site.contains(call.site())));
   }
 }

@@ -37,10 +37,8 @@ public record OffsetOwners(FactCollector facts) {
 
   private List<ClientFact> membersOf(Value group) {
     return readers()
-        .filter(
-            consumer ->
-                !group.hasPart(Value.Unknown.class)
-                    && groupsOf(consumer).anyMatch(group::sameMeaning))
+        .filter(consumer ->
+            !group.hasPart(Value.Unknown.class) && groupsOf(consumer).anyMatch(group::sameMeaning))
         .toList();
   }
 
@@ -80,11 +78,10 @@ public record OffsetOwners(FactCollector facts) {
   private Stream<ClientFact> readers() {
     return facts.consumers().stream()
         .filter(consumer -> consumer.framework() == Framework.KAFKA_CLIENTS)
-        .filter(
-            consumer ->
-                consumer.readsRecords()
-                    || consumer.subscribes()
-                    || groupsOf(consumer).findAny().isPresent());
+        .filter(consumer ->
+            consumer.readsRecords()
+                || consumer.subscribes()
+                || groupsOf(consumer).findAny().isPresent());
   }
 
   private boolean isTransactional(ClientFact consumer) {
@@ -100,10 +97,8 @@ public record OffsetOwners(FactCollector facts) {
 
   private static boolean isOf(Optional<ClientFact> reader, ClientFact consumer) {
     return reader
-        .filter(
-            it ->
-                it.creation().equals(consumer.creation())
-                    && it.configs().equals(consumer.configs()))
+        .filter(it ->
+            it.creation().equals(consumer.creation()) && it.configs().equals(consumer.configs()))
         .isPresent();
   }
 

@@ -142,10 +142,9 @@ public record OffsetSemantics(FactCollector facts) {
         .filter(Statement.Block.class::isInstance)
         .limit(1)
         .flatMap(block -> ((Statement.Block) block).statements().stream())
-        .anyMatch(
-            each ->
-                each instanceof Statement.ExpressionStatement only
-                    && only.expression().isCallOf("seek"));
+        .anyMatch(each ->
+            each instanceof Statement.ExpressionStatement only
+                && only.expression().isCallOf("seek"));
   }
 
   private static boolean isOffsetOfRecord(AbstractValue value, State state) {

@@ -171,11 +171,10 @@ public record OffsetTransfers(FactCollector facts) {
   private static boolean isOutdated(GroupMetadata metadata, State state) {
     return metadata.polledSince()
         && PipelineJoining.polls(metadata.consumer(), state).stream()
-            .anyMatch(
-                poll ->
-                    poll.subscription() != ConsumerTypestate.Subscription.CODE
-                        && !poll.loops().isEmpty()
-                        && !metadata.loops().containsAll(poll.loops()));
+            .anyMatch(poll ->
+                poll.subscription() != ConsumerTypestate.Subscription.CODE
+                    && !poll.loops().isEmpty()
+                    && !metadata.loops().containsAll(poll.loops()));
   }
 
   /** A consumer that is passed in counts as subscribed unless the code assigns its partitions. */
@@ -186,10 +185,9 @@ public record OffsetTransfers(FactCollector facts) {
     return !polls.isEmpty()
         && polls.stream()
             .map(ConsumerTypestate.Polled::subscription)
-            .allMatch(
-                how ->
-                    how == ConsumerTypestate.Subscription.GROUP
-                        || (passedIn && how == ConsumerTypestate.Subscription.UNSEEN));
+            .allMatch(how ->
+                how == ConsumerTypestate.Subscription.GROUP
+                    || (passedIn && how == ConsumerTypestate.Subscription.UNSEEN));
   }
 
   private static boolean isForeign(List<GroupMetadata> metadata, List<Integer> polled) {
@@ -229,11 +227,10 @@ public record OffsetTransfers(FactCollector facts) {
     metadata(group, state).forEach(each -> shown.add(each.consumer()));
     Value named = namedGroup(group, state);
     return state.objectsWithStatus().stream()
-        .filter(
-            id ->
-                shown.contains(id)
-                    || (!named.hasPart(Value.Unknown.class)
-                        && groupIds(id).anyMatch(named::sameMeaning)))
+        .filter(id ->
+            shown.contains(id)
+                || (!named.hasPart(Value.Unknown.class)
+                    && groupIds(id).anyMatch(named::sameMeaning)))
         .toList();
   }
 

@@ -64,9 +64,8 @@ final class PollRound {
     return origins
         .slices()
         .targetsOf(new TypedExpression(call, around.in()))
-        .flatMap(
-            method ->
-                method.declaration().body().map(body -> new Part(body, method.owner())).stream());
+        .flatMap(method ->
+            method.declaration().body().map(body -> new Part(body, method.owner())).stream());
   }
 
   Stream<Expression.Call> calls() {
@@ -91,9 +90,8 @@ final class PollRound {
       bodiesOf(call, part).forEach(inner::add);
       if (call.name().equals("forEach") && !isOverRecords(call.scope(), part)) {
         call.arguments().stream()
-            .flatMap(
-                each ->
-                    each instanceof Expression.Lambda it ? Stream.of(it.body()) : Stream.empty())
+            .flatMap(each ->
+                each instanceof Expression.Lambda it ? Stream.of(it.body()) : Stream.empty())
             .forEach(body -> inner.add(new Part(body, part.in())));
       }
     }
@@ -145,10 +143,9 @@ final class PollRound {
   /** Returns whether a poll without records can end the loop, at once or after a few of them. */
   boolean endsOnEmptyPoll() {
     return parts.stream()
-        .anyMatch(
-            part ->
-                TreeWalk.find(Statement.class, part.code())
-                    .anyMatch(each -> reactsToEmptyPoll(each, part.in())));
+        .anyMatch(part ->
+            TreeWalk.find(Statement.class, part.code())
+                .anyMatch(each -> reactsToEmptyPoll(each, part.in())));
   }
 
   private boolean reactsToEmptyPoll(Statement code, TypeSymbol in) {
@@ -166,13 +163,12 @@ final class PollRound {
 
   private boolean countsRecords(Expression test, TypeSymbol in) {
     return origins.slices().of(new TypedExpression(test, in)).stream()
-        .anyMatch(
-            each ->
-                each.expression() instanceof Expression.Call call
-                    && Set.of("count", "isEmpty").contains(call.name())
-                    && call.scope()
-                        .filter(it -> origins.isPollResult(new TypedExpression(it, each.in())))
-                        .isPresent());
+        .anyMatch(each ->
+            each.expression() instanceof Expression.Call call
+                && Set.of("count", "isEmpty").contains(call.name())
+                && call.scope()
+                    .filter(it -> origins.isPollResult(new TypedExpression(it, each.in())))
+                    .isPresent());
   }
 
   private static boolean isTrueWithRecords(Expression test) {
@@ -184,10 +180,9 @@ final class PollRound {
   private static boolean leavesOrCounts(Statement branch) {
     return TreeWalk.find(Expression.class, branch).anyMatch(each -> each.assigned().isPresent())
         || TreeWalk.find(Statement.class, branch)
-            .anyMatch(
-                each ->
-                    each instanceof Statement.Break
-                        || each instanceof Statement.Return
-                        || each instanceof Statement.Throw);
+            .anyMatch(each ->
+                each instanceof Statement.Break
+                    || each instanceof Statement.Return
+                    || each instanceof Statement.Throw);
   }
 }

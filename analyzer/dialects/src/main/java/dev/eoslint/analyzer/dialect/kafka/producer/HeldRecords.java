@@ -119,11 +119,8 @@ public record HeldRecords(FactCollector facts) {
   public static boolean isHeld(int producer, State state) {
     return state.objectIds().stream()
         .flatMap(other -> state.object(other).stream())
-        .anyMatch(
-            other ->
-                other instanceof Closure closure
-                    ? uses(closure, producer)
-                    : holds(other, producer));
+        .anyMatch(other ->
+            other instanceof Closure closure ? uses(closure, producer) : holds(other, producer));
   }
 
   /** Whether it was made on this thread and has records that nothing else in view waits for. */

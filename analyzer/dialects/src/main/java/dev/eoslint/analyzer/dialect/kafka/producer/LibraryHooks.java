@@ -30,9 +30,8 @@ public final class LibraryHooks {
   private static boolean isHook(TypeSymbol type) {
     if (type.allSuperTypes()
         .filter(parent -> parent.symbol().isEmpty())
-        .allMatch(
-            parent ->
-                Stream.of("java.", "org.apache.kafka.").anyMatch(parent.name()::startsWith))) {
+        .allMatch(parent ->
+            Stream.of("java.", "org.apache.kafka.").anyMatch(parent.name()::startsWith))) {
       return false;
     }
     Set<String> called = CalledNames.in(type.declaration());

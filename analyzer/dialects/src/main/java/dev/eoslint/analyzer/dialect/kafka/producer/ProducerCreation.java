@@ -71,13 +71,10 @@ public record ProducerCreation(FactCollector facts) {
     Optional<Integer> memoized = memoized(made, invocation);
     fact.setCopies(memoized.isPresent() ? new Copies.One() : copies(id, servers, invocation));
     id.map(setting -> sameIdProducers(setting.value(), servers, state))
-        .filter(
-            sameIdProducers ->
-                sameIdProducers.size() == 1 && !invocation.frame().repeatedElsewhere())
-        .map(
-            sameIdProducers ->
-                AbstractValue.known(
-                    sameIdProducers.iterator().next().toString(), invocation.site()))
+        .filter(sameIdProducers ->
+            sameIdProducers.size() == 1 && !invocation.frame().repeatedElsewhere())
+        .map(sameIdProducers ->
+            AbstractValue.known(sameIdProducers.iterator().next().toString(), invocation.site()))
         .ifPresent(sameId -> attributes.put(TWIN, sameId));
     int object =
         memoized.orElseGet(() -> invocation.newObject(KafkaTypes.KAFKA_PRODUCER, attributes).id());
@@ -98,11 +95,10 @@ public record ProducerCreation(FactCollector facts) {
     return state.protocol().idsOf(ProducerTypestate.class).stream()
         .filter(id -> state.object(id, LibraryObject.class).filter(made::isMadeLike).isPresent())
         .filter(id -> state.isReferenced(id))
-        .filter(
-            id ->
-                state.statuses(id).stream()
-                    .filter(status -> !(status instanceof ProducerTypestate.Closed))
-                    .anyMatch(status -> Sightings.before(creation, id).of(status).guarded()))
+        .filter(id ->
+            state.statuses(id).stream()
+                .filter(status -> !(status instanceof ProducerTypestate.Closed))
+                .anyMatch(status -> Sightings.before(creation, id).of(status).guarded()))
         .findFirst();
   }
 
@@ -138,9 +134,8 @@ public record ProducerCreation(FactCollector facts) {
     Set<Typestate> statuses = state.statuses(producer);
     return !statuses.isEmpty()
         && statuses.stream()
-            .allMatch(
-                status ->
-                    status instanceof ProducerTypestate.Created created && !created.perhapsUsed());
+            .allMatch(status ->
+                status instanceof ProducerTypestate.Created created && !created.perhapsUsed());
   }
 
   /** Returns whether the producer is seen to be created before the thread that makes this call. */
@@ -179,9 +174,8 @@ public record ProducerCreation(FactCollector facts) {
     Set<Integer> sameIdProducers = sameIdProducers(value.get(), servers, invocation.state());
     boolean replaces =
         sameIdProducers.stream()
-            .anyMatch(
-                sameId ->
-                    isClosed(sameId, invocation.state()) || isStartedAgain(sameId, invocation));
+            .anyMatch(sameId ->
+                isClosed(sameId, invocation.state()) || isStartedAgain(sameId, invocation));
     return replaces || sameIdProducers.isEmpty() || retriesLazyCreation(invocation)
         ? new Copies.One()
         : several(sameIdProducers.iterator().next(), invocation);
@@ -248,11 +242,10 @@ public record ProducerCreation(FactCollector facts) {
         .attribute(object, STARTER)
         .flatMap(AbstractValue::text)
         .filter(starter -> !firstCall(frame).map(Site::toString).equals(Optional.of(starter)))
-        .filter(
-            starter ->
-                frame.entered().stream()
-                    .filter(method -> !method.declaration().isConstructor())
-                    .anyMatch(method -> method.declaration().nameSite().toString().equals(starter)))
+        .filter(starter ->
+            frame.entered().stream()
+                .filter(method -> !method.declaration().isConstructor())
+                .anyMatch(method -> method.declaration().nameSite().toString().equals(starter)))
         .isPresent();
   }
 

@@ -33,9 +33,8 @@ public final class ProducerFailures {
     return Stream.concat(
             general.stream(),
             named(invocation)
-                .filter(
-                    named ->
-                        general.stream().noneMatch(it -> it.exception().equals(named.exception()))))
+                .filter(named ->
+                    general.stream().noneMatch(it -> it.exception().equals(named.exception()))))
         .toList();
   }
 
@@ -51,11 +50,10 @@ public final class ProducerFailures {
         invocation.frame().handled().stream().filter(KafkaExceptions::isKafkas).sorted().toList();
     return Stream.concat(
         TransactionExceptions.mayNeedAbort(call, handled).stream()
-            .map(
-                exception ->
-                    TransactionExceptions.isAbortable(call, exception)
-                        ? abortable(exception, site)
-                        : abortable(exception, site).unobserved()),
+            .map(exception ->
+                TransactionExceptions.isAbortable(call, exception)
+                    ? abortable(exception, site)
+                    : abortable(exception, site).unobserved()),
         handled.stream()
             .filter(exception -> TransactionExceptions.isFatal(call, exception))
             .map(exception -> new Failure(exception, fatal(site).effect())));
@@ -99,22 +97,19 @@ public final class ProducerFailures {
    * broker, a fenced send fails its future and does not throw.
    */
   private static Failure fatalSend(Site site) {
-    return fenced(
-        status ->
-            status instanceof ProducerTypestate.Created
-                    || status instanceof ProducerTypestate.Unseen
-                ? Optional.of(status)
-                : fatal(site).effect().apply(status));
+    return fenced(status ->
+        status instanceof ProducerTypestate.Created || status instanceof ProducerTypestate.Unseen
+            ? Optional.of(status)
+            : fatal(site).effect().apply(status));
   }
 
   private static Failure fatal(Site site) {
-    return fenced(
-        status -> {
-          if (status instanceof FatalError || status instanceof ProducerTypestate.Closed) {
-            return Optional.of(status);
-          }
-          return Optional.of(new FatalError(site));
-        });
+    return fenced(status -> {
+      if (status instanceof FatalError || status instanceof ProducerTypestate.Closed) {
+        return Optional.of(status);
+      }
+      return Optional.of(new FatalError(site));
+    });
   }
 
   /** It is thrown as it is. */

@@ -77,13 +77,12 @@ public record SameIdProducers(FactCollector facts) {
             .flatMap(pool -> pool.elements().stream())
             .anyMatch(element -> Sources.reachable(element, state).contains(producer));
     return state.statuses(producer).stream()
-        .allMatch(
-            status ->
-                status instanceof ProducerTypestate.Ready ready
-                    ? pooled && ready.by() == ProducerCall.Kind.INITIALISE
-                    : status instanceof InTransaction open
-                        && open.caught().isEmpty()
-                        && state.isReferenced(producer));
+        .allMatch(status ->
+            status instanceof ProducerTypestate.Ready ready
+                ? pooled && ready.by() == ProducerCall.Kind.INITIALISE
+                : status instanceof InTransaction open
+                    && open.caught().isEmpty()
+                    && state.isReferenced(producer));
   }
 
   /** One that is made on demand, or to recover, may stand for the other or replace it. */

@@ -32,10 +32,9 @@ public final class SharedProducers {
         .filter(holder -> holder.creation().isEmpty() && !holder.isHandedOut())
         .filter(holder -> sharesWithAll(holder, producer, state))
         .findFirst()
-        .filter(
-            holder ->
-                isManaged(producer, facts)
-                    || isMadeOnce(facts.creation(producer), holder.type().project()))
+        .filter(holder ->
+            isManaged(producer, facts)
+                || isMadeOnce(facts.creation(producer), holder.type().project()))
         .isPresent();
   }
 

@@ -59,10 +59,9 @@ public record ShortLivedProducers(FactCollector facts) {
     Set<Typestate> statuses = state.statuses(producer);
     return !statuses.isEmpty()
         && statuses.stream()
-            .allMatch(
-                status ->
-                    status instanceof ProducerTypestate.Ready ready
-                        && ready.by() == ProducerCall.Kind.INITIALISE);
+            .allMatch(status ->
+                status instanceof ProducerTypestate.Ready ready
+                    && ready.by() == ProducerCall.Kind.INITIALISE);
   }
 
   /** A producer that is only missing in the first round is made once. */

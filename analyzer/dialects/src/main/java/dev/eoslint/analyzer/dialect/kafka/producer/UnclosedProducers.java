@@ -113,10 +113,9 @@ public record UnclosedProducers(FactCollector facts) {
   private static boolean isHidden(String name, TypeSymbol type) {
     return type.field(name)
         .filter(field -> !field.declaration().modifiers().contains("public"))
-        .filter(
-            field ->
-                !field.declaration().modifiers().contains("protected")
-                    || field.owner().keepsInFamily(name))
+        .filter(field ->
+            !field.declaration().modifiers().contains("protected")
+                || field.owner().keepsInFamily(name))
         .isPresent();
   }
 }

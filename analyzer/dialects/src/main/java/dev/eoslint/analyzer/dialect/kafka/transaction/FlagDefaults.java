@@ -13,12 +13,11 @@ public final class FlagDefaults {
   /** Returns whether the path to {@code state} is only taken if some default is overridden. */
   public static boolean areOverridden(State state) {
     return state.protocol().assumptions().entrySet().stream()
-        .anyMatch(
-            tested ->
-                valueOf(tested.getKey(), state)
-                    .flatMap(value -> value.asValue().textByDefault())
-                    .filter(Boolean.toString(!tested.getValue())::equals)
-                    .isPresent());
+        .anyMatch(tested ->
+            valueOf(tested.getKey(), state)
+                .flatMap(value -> value.asValue().textByDefault())
+                .filter(Boolean.toString(!tested.getValue())::equals)
+                .isPresent());
   }
 
   private static Optional<AbstractValue> valueOf(Flag flag, State state) {

@@ -29,12 +29,11 @@ final class IdGuards {
   /** Returns whether such a condition can leave a block before that gets to the call. */
   static boolean exitBefore(Site call, Frame frame) {
     return CallStack.before(call, frame)
-        .anyMatch(
-            earlier ->
-                earlier instanceof Statement.If test
-                    && leaves(test.whenTrue())
-                    && !findsKey(test.condition())
-                    && isGuard(test.condition().site(), frame));
+        .anyMatch(earlier ->
+            earlier instanceof Statement.If test
+                && leaves(test.whenTrue())
+                && !findsKey(test.condition())
+                && isGuard(test.condition().site(), frame));
   }
 
   /** Code that leaves if the key is there goes on without it. */

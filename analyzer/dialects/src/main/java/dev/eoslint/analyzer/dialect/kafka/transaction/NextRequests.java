@@ -90,11 +90,10 @@ public final class NextRequests {
     return Stream.ofNullable(firstBegins.get(producer))
         .flatMap(begin -> begin.call().frame().entered().stream())
         .flatMap(Syntax::caughtTypes)
-        .anyMatch(
-            name ->
-                KafkaExceptions.isCatchAll(name)
-                    || KafkaExceptions.isKafkas(name)
-                    || !name.contains("."));
+        .anyMatch(name ->
+            KafkaExceptions.isCatchAll(name)
+                || KafkaExceptions.isKafkas(name)
+                || !name.contains("."));
   }
 
   /**
@@ -176,14 +175,12 @@ public final class NextRequests {
     return Syntax.handlersAround(caught.handler(), method.get())
         .filter(handler -> handler.site().equals(caught.handler()))
         .flatMap(handler -> ChangedVariables.usesIn(handler.body(), type).stream())
-        .allMatch(
-            use ->
-                use.field()
-                    .map(holders::contains)
-                    .orElseGet(
-                        () ->
-                            use.local().isPresent()
-                                || use.likelyType().flatMap(JavaType::symbol).isEmpty()));
+        .allMatch(use ->
+            use.field()
+                .map(holders::contains)
+                .orElseGet(() ->
+                    use.local().isPresent()
+                        || use.likelyType().flatMap(JavaType::symbol).isEmpty()));
   }
 
   /** Returns the fields through which the producer is reached. */

@@ -52,15 +52,12 @@ final class PrivateProducers {
     return holders
         .find(Expression.Call.class)
         .filter(call -> call.name().equals(ProducerCall.Kind.BEGIN.method()))
-        .allMatch(
-            begin ->
-                holders
-                    .methods()
-                    .flatMap(method -> method.declaration().body().stream())
-                    .anyMatch(
-                        body ->
-                            isCommitted(begin.site(), body)
-                                && staysInside(begin.site(), body, holders)));
+        .allMatch(begin ->
+            holders
+                .methods()
+                .flatMap(method -> method.declaration().body().stream())
+                .anyMatch(body ->
+                    isCommitted(begin.site(), body) && staysInside(begin.site(), body, holders)));
   }
 
   /** Other code that runs in the transaction, such as a given task, may enter the class again. */
@@ -87,10 +84,9 @@ final class PrivateProducers {
             .filter(call -> call.name().equals(ProducerCall.Kind.COMMIT.method()))
             .map(Expression.Call::site)
             .filter(commit -> begin.compareTo(commit) < 0)
-            .anyMatch(
-                commit ->
-                    branches(code)
-                        .allMatch(branch -> branch.contains(begin) == branch.contains(commit)));
+            .anyMatch(commit ->
+                branches(code)
+                    .allMatch(branch -> branch.contains(begin) == branch.contains(commit)));
   }
 
   private static Stream<Site> branches(Statement code) {

@@ -102,10 +102,8 @@ final class ProducerHolders {
   private void findFlows() {
     Stream.<VariableSymbol>concat(
             family.stream()
-                .flatMap(
-                    it ->
-                        it.declaration().fields().stream()
-                            .map(field -> new FieldSymbol(it, field))),
+                .flatMap(it ->
+                    it.declaration().fields().stream().map(field -> new FieldSymbol(it, field))),
             methods().flatMap(it -> it.locals().stream()))
         .forEach(
             variable -> variable.declaration().initialiser().ifPresent(it -> add(variable, it)));
@@ -116,27 +114,22 @@ final class ProducerHolders {
       find(Expression.Call.class)
           .map(this::typed)
           .filter(call -> !helper.declaration().variableArity() && call.mayCall(helper))
-          .forEach(
-              call ->
-                  helper
-                      .locals()
-                      .forEach(
-                          parameter ->
-                              StepBack.toArgument(parameter, call)
-                                  .ifPresent(it -> add(parameter, it.expression()))));
+          .forEach(call ->
+              helper
+                  .locals()
+                  .forEach(parameter ->
+                      StepBack.toArgument(parameter, call)
+                          .ifPresent(it -> add(parameter, it.expression()))));
     }
   }
 
   private static Stream<Expression> resultsOf(Method method) {
     return TreeWalk.find(Statement.Return.class, method)
-        .filter(
-            exit ->
-                TreeWalk.find(Expression.class, method)
-                    .filter(
-                        code ->
-                            code instanceof Expression.Lambda
-                                || code instanceof Expression.Creation)
-                    .noneMatch(inner -> inner.site().contains(exit.site())))
+        .filter(exit ->
+            TreeWalk.find(Expression.class, method)
+                .filter(code ->
+                    code instanceof Expression.Lambda || code instanceof Expression.Creation)
+                .noneMatch(inner -> inner.site().contains(exit.site())))
         .flatMap(exit -> exit.value().stream());
   }
 
@@ -153,12 +146,11 @@ final class ProducerHolders {
         flows.stream().filter(flow -> flow.holder().equals(holder)).map(Flow::value).toList();
     return !values.isEmpty()
         && values.stream()
-            .allMatch(
-                it ->
-                    it.isNull()
-                        || reads(it)
-                        || createsProducer(it)
-                        || creation.equals(Optional.of(it.site())));
+            .allMatch(it ->
+                it.isNull()
+                    || reads(it)
+                    || createsProducer(it)
+                    || creation.equals(Optional.of(it.site())));
   }
 
   private boolean createsProducer(Expression value) {

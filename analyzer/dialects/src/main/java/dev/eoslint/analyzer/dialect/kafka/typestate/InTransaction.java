@@ -71,11 +71,10 @@ public record InTransaction(
   public boolean isOnlyAfterFailureIn(Set<Typestate> possible) {
     return caught.isPresent()
         && possible.stream()
-            .noneMatch(
-                other ->
-                    other instanceof InTransaction open
-                        && open.caught.isEmpty()
-                        && open.scope.begin().equals(scope.begin()));
+            .noneMatch(other ->
+                other instanceof InTransaction open
+                    && open.caught.isEmpty()
+                    && open.scope.begin().equals(scope.begin()));
   }
 
   @Override

@@ -43,9 +43,8 @@ public final class OpenTransactions {
     List<InTransaction> open = state.statuses(producer, InTransaction.class);
     boolean begunOrUnseen =
         state.statuses(producer).stream()
-            .allMatch(
-                status ->
-                    status instanceof ProducerTypestate.Unseen || status instanceof InTransaction);
+            .allMatch(status ->
+                status instanceof ProducerTypestate.Unseen || status instanceof InTransaction);
     if (begunOrUnseen) {
       return open.stream().anyMatch(each -> each.caught().isEmpty()) ? open : of(producer, state);
     }

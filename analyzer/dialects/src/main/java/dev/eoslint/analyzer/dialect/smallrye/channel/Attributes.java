@@ -42,11 +42,10 @@ record Attributes(Direction direction, String channel, ProfileProperties propert
   /** Returns the attribute that takes effect. */
   Optional<ConfigProperty> find(String attribute) {
     return own(attribute)
-        .or(
-            () ->
-                SHARED.stream()
-                    .flatMap(shared -> properties.find(shared + attribute).stream())
-                    .reduce((weaker, stronger) -> stronger));
+        .or(() ->
+            SHARED.stream()
+                .flatMap(shared -> properties.find(shared + attribute).stream())
+                .reduce((weaker, stronger) -> stronger));
   }
 
   /** Returns the attributes that all Kafka channels share, as they take effect. */

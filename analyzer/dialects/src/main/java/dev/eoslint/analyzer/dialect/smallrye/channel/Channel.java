@@ -60,9 +60,8 @@ public record Channel(List<Attributes> profiles, ClientFact client, boolean isEx
   private Optional<String> valueOr(String attribute, Optional<String> unset) {
     List<Optional<String>> values =
         profiles.stream()
-            .map(
-                profile ->
-                    profile.find(attribute).map(property -> property.value().text()).orElse(unset))
+            .map(profile ->
+                profile.find(attribute).map(property -> property.value().text()).orElse(unset))
             .distinct()
             .toList();
     return values.size() == 1

@@ -155,15 +155,14 @@ public final class Channels {
     return wiring.endpoints(attributes.direction(), attributes.channel()).stream()
         .filter(any -> open && usesKafka)
         .findFirst()
-        .map(
-            use ->
-                new CoverageGap(
-                    use.site(),
-                    CoverageGap.Kind.UNRESOLVED_FACTORY,
-                    "Channel '%s' was not checked: its connector is not known."
-                        .formatted(attributes.channel()),
-                    "Set %sconnector in the application's configuration."
-                        .formatted(attributes.prefix())));
+        .map(use ->
+            new CoverageGap(
+                use.site(),
+                CoverageGap.Kind.UNRESOLVED_FACTORY,
+                "Channel '%s' was not checked: its connector is not known."
+                    .formatted(attributes.channel()),
+                "Set %sconnector in the application's configuration."
+                    .formatted(attributes.prefix())));
   }
 
   private static CoverageGap unnamed(Site annotation) {

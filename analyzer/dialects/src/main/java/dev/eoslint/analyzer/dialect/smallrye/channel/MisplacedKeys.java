@@ -34,17 +34,15 @@ final class MisplacedKeys {
     reasons.put(
         "quarkus.kafka.", "Quarkus passes a key on to Kafka only if it starts with 'kafka.'.");
     List<IgnoredSetting> ignored = new ArrayList<>();
-    reasons.forEach(
-        (prefix, reason) ->
-            attributes
-                .properties()
-                .under(prefix)
-                .forEach(
-                    (key, property) -> {
-                      if (isKey.test(key)) {
-                        ignored.add(new IgnoredSetting(property.asSetting(key), reason, true));
-                      }
-                    }));
+    reasons.forEach((prefix, reason) ->
+        attributes
+            .properties()
+            .under(prefix)
+            .forEach((key, property) -> {
+              if (isKey.test(key)) {
+                ignored.add(new IgnoredSetting(property.asSetting(key), reason, true));
+              }
+            }));
     return ignored;
   }
 }

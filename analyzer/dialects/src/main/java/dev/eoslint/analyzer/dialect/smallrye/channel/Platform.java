@@ -122,18 +122,16 @@ public final class Platform {
     return Stream.concat(
             module.project().filesContaining("Produces").stream(), otherLanguages.stream())
         .map(file -> sources.text(file).withoutComments().content())
-        .anyMatch(
-            text ->
-                text.contains("Produces")
-                    && text.contains("Map<")
-                    && (text.contains("@Identifier") || text.contains("@Named"))
-                    // A class that only injects these settings may produce something else.
-                    && Stream.of(text.split(";", -1))
-                        .anyMatch(
-                            declaration ->
-                                declaration.contains('"' + identifier + '"')
-                                    && (declaration.contains("Produces")
-                                        || !declaration.contains("@Inject"))));
+        .anyMatch(text ->
+            text.contains("Produces")
+                && text.contains("Map<")
+                && (text.contains("@Identifier") || text.contains("@Named"))
+                // A class that only injects these settings may produce something else.
+                && Stream.of(text.split(";", -1))
+                    .anyMatch(declaration ->
+                        declaration.contains('"' + identifier + '"')
+                            && (declaration.contains("Produces")
+                                || !declaration.contains("@Inject"))));
   }
 
   /** Returns {@code quarkus.application.name}, which defaults to the name of the artifact. */
@@ -141,13 +139,12 @@ public final class Platform {
     return profile
         .find("quarkus.application.name")
         .map(ConfigProperty::value)
-        .orElseGet(
-            () ->
-                Value.known(
-                    module.unit().main().names().stream()
-                        .findFirst()
-                        .orElse("${quarkus.application.name}"),
-                    user));
+        .orElseGet(() ->
+            Value.known(
+                module.unit().main().names().stream()
+                    .findFirst()
+                    .orElse("${quarkus.application.name}"),
+                user));
   }
 
   /** Returns the file in which the application's settings belong. */

@@ -73,15 +73,14 @@ public final class Wiring {
 
   private void readInjection(Variable variable, TypeSymbol owner) {
     Annotated.find(variable.annotations(), MessagingTypes.CHANNEL, owner)
-        .flatMap(
-            annotation -> {
-              String type = owner.resolve(variable.type()).name();
-              return add(
-                  annotation,
-                  MessagingTypes.isEmitter(type) ? Direction.OUTGOING : Direction.INCOMING,
-                  type.equals(MessagingTypes.TRANSACTIONS),
-                  owner);
-            })
+        .flatMap(annotation -> {
+          String type = owner.resolve(variable.type()).name();
+          return add(
+              annotation,
+              MessagingTypes.isEmitter(type) ? Direction.OUTGOING : Direction.INCOMING,
+              type.equals(MessagingTypes.TRANSACTIONS),
+              owner);
+        })
         .ifPresent(endpoint -> injected.put(variable, endpoint));
   }
 
@@ -109,9 +108,8 @@ public final class Wiring {
   /** Returns the methods that read {@code channel}. */
   public List<Mediator> readersOf(String channel) {
     return mediators.stream()
-        .filter(
-            mediator ->
-                mediator.inputs().stream().anyMatch(input -> input.channel().equals(channel)))
+        .filter(mediator ->
+            mediator.inputs().stream().anyMatch(input -> input.channel().equals(channel)))
         .toList();
   }
 

@@ -55,23 +55,22 @@ public record ChannelSends(FactCollector facts) {
         .settings("transactional.id")
         .filter(id -> id.usualText().filter(String::isEmpty).isEmpty())
         .findFirst()
-        .map(
-            id ->
-                new DeliveryHazard.SendWithoutTransaction(
-                    send.site(),
-                    id.site(),
-                    "Inject KafkaTransactions and send in withTransaction().",
-                    send.path(),
-                    Explanation.NONE
-                        .withMessage(
-                            "Channel '%s' has a transactional.id, but this send is in no transaction."
-                                .formatted(channel.name()))
-                        .withWhy(
-                            "Only KafkaTransactions begins one, so the producer rejects every"
-                                + " record."),
-                    Optional.of(
-                            "This assumes that no annotation or interceptor of the method begins one.")
-                        .filter(any -> wrapped),
-                    /* unreadSettings= */ false));
+        .map(id ->
+            new DeliveryHazard.SendWithoutTransaction(
+                send.site(),
+                id.site(),
+                "Inject KafkaTransactions and send in withTransaction().",
+                send.path(),
+                Explanation.NONE
+                    .withMessage(
+                        "Channel '%s' has a transactional.id, but this send is in no transaction."
+                            .formatted(channel.name()))
+                    .withWhy(
+                        "Only KafkaTransactions begins one, so the producer rejects every"
+                            + " record."),
+                Optional.of(
+                        "This assumes that no annotation or interceptor of the method begins one.")
+                    .filter(any -> wrapped),
+                /* unreadSettings= */ false));
   }
 }

@@ -40,19 +40,17 @@ record IncomingSettings(ListenerRun run, Channels channels) {
   static Optional<DeliveryHazard> autoCommit(Channel channel, Site processing) {
     return channel
         .setting(CommitStrategy.AUTO_COMMIT_KEY, "true")
-        .map(
-            setting ->
-                EvidentHarms.handedOff(
-                    setting.site(),
-                    processing,
-                    Explanation.of(
-                        "Channel '%s' auto-commits records that still wait in its queue."
-                            .formatted(channel.name()),
-                        "The connector polls ahead of the listener, so a crash or a failed record"
-                            + " loses all that was polled but not processed.",
-                        "Set %s, and use the default commit-strategy, throttled."
-                            .formatted(
-                                channel.assignment(CommitStrategy.AUTO_COMMIT_KEY, "false")))));
+        .map(setting ->
+            EvidentHarms.handedOff(
+                setting.site(),
+                processing,
+                Explanation.of(
+                    "Channel '%s' auto-commits records that still wait in its queue."
+                        .formatted(channel.name()),
+                    "The connector polls ahead of the listener, so a crash or a failed record"
+                        + " loses all that was polled but not processed.",
+                    "Set %s, and use the default commit-strategy, throttled."
+                        .formatted(channel.assignment(CommitStrategy.AUTO_COMMIT_KEY, "false")))));
   }
 
   private Optional<DeliveryHazard> commitBesideTransaction() {
@@ -99,17 +97,16 @@ record IncomingSettings(ListenerRun run, Channels channels) {
     return channel
         .setting(CommitStrategy.KEY, "latest")
         .filter(any -> unordered(run).isPresent() && strategy() != CommitStrategy.AUTO_COMMIT)
-        .map(
-            setting ->
-                EvidentHarms.outOfOrder(
-                    setting.site(),
-                    processing,
-                    Explanation.of(
-                        "Channel '%s' commits the latest acknowledged record, but its listener runs unordered."
-                            .formatted(channel.name()),
-                        "A fast record commits past a slower one before it, which a crash or"
-                            + " rebalance then loses.",
-                        "Set " + channel.assignment(CommitStrategy.KEY, "throttled"))));
+        .map(setting ->
+            EvidentHarms.outOfOrder(
+                setting.site(),
+                processing,
+                Explanation.of(
+                    "Channel '%s' commits the latest acknowledged record, but its listener runs unordered."
+                        .formatted(channel.name()),
+                    "A fast record commits past a slower one before it, which a crash or"
+                        + " rebalance then loses.",
+                    "Set " + channel.assignment(CommitStrategy.KEY, "throttled"))));
   }
 
   /** Whoever sets up retries expects the listener to fail, whether or not its work is seen. */
@@ -117,19 +114,18 @@ record IncomingSettings(ListenerRun run, Channels channels) {
     Channel channel = run.channel();
     return run.retriesWithoutDeadLetters()
         .filter(any -> run.usesFailureStrategy() && channel.isComplete())
-        .map(
-            strategy ->
-                EvidentHarms.skipped(
-                    strategy,
-                    FailureHandler.NO_RECOVERER,
-                    run.processing().orElse(run.entry()),
-                    Explanation.of(
-                        "Channel '%s' skips a record whose retries are used up: it has no dead-letter topic."
-                            .formatted(channel.name()),
-                        "An outage that outlasts the retries loses the records that fail during it.",
-                        "Set "
-                            + channel.assignment(
-                                ListenerRun.DEAD_LETTERS, "dead-letter-topic-" + channel.name()))));
+        .map(strategy ->
+            EvidentHarms.skipped(
+                strategy,
+                FailureHandler.NO_RECOVERER,
+                run.processing().orElse(run.entry()),
+                Explanation.of(
+                    "Channel '%s' skips a record whose retries are used up: it has no dead-letter topic."
+                        .formatted(channel.name()),
+                    "An outage that outlasts the retries loses the records that fail during it.",
+                    "Set "
+                        + channel.assignment(
+                            ListenerRun.DEAD_LETTERS, "dead-letter-topic-" + channel.name()))));
   }
 
   /** A later stage, a transaction or the application itself may commit in its place. */

@@ -53,14 +53,11 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
   private void stateRecoveries() {
     Stream<Site> operators =
         run.work()
-            .flatMap(
-                step ->
-                    Recovery.among(
-                        step.frame().scopes().stream()
-                            .dropWhile(
-                                scope ->
-                                    run.isInOffsetTransaction(step)
-                                        && !(scope instanceof ScopeFact))))
+            .flatMap(step ->
+                Recovery.among(
+                    step.frame().scopes().stream()
+                        .dropWhile(scope ->
+                            run.isInOffsetTransaction(step) && !(scope instanceof ScopeFact))))
             .map(Recovery::site);
     Stream<Site> fallbacks =
         run.work()
@@ -69,13 +66,12 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
             .filter(annotation -> annotation.simpleName().equals("Fallback"))
             .map(Annotation::site);
     Stream.concat(operators, fallbacks)
-        .forEach(
-            site ->
-                flow.leavesLossOpen(
-                    site,
-                    "A failure can be turned into a success here.",
-                    "Let the failure reach the channel's failure strategy.",
-                    "failure-skipped-then-committed"));
+        .forEach(site ->
+            flow.leavesLossOpen(
+                site,
+                "A failure can be turned into a success here.",
+                "Let the failure reach the channel's failure strategy.",
+                "failure-skipped-then-committed"));
   }
 
   private void stateOutput(TracedStep send, Optional<Claim.Confirmation> confirmation) {
@@ -138,12 +134,11 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
     run.work()
         .filter(step -> !run.isInOffsetTransaction(step))
         .findFirst()
-        .ifPresent(
-            step ->
-                flow.leavesOpen(
-                    step.site(),
-                    "Part of the processing is outside the transaction that commits the offset.",
-                    "Move it into the function that the transaction runs."));
+        .ifPresent(step ->
+            flow.leavesOpen(
+                step.site(),
+                "Part of the processing is outside the transaction that commits the offset.",
+                "Move it into the function that the transaction runs."));
   }
 
   private void stateAcknowledgment(CommitStrategy strategy) {
@@ -187,12 +182,11 @@ record ListenerClaims(ListenerRun run, FlowFact flow) {
     return (run.passesMessageOn() || !acknowledgments.isEmpty())
         && !run.forks()
         && acknowledgments.stream()
-            .noneMatch(
-                ack ->
-                    ack.frame().handlesException()
-                        || run.work().anyMatch(step -> step.follows(ack))
-                        // An acknowledgment inside a database transaction precedes its commit.
-                        || ack.transactions().database().isPresent());
+            .noneMatch(ack ->
+                ack.frame().handlesException()
+                    || run.work().anyMatch(step -> step.follows(ack))
+                    // An acknowledgment inside a database transaction precedes its commit.
+                    || ack.transactions().database().isPresent());
   }
 
   private void stateFailure() {

@@ -33,19 +33,18 @@ public record ListenerResults(
   @Override
   public void answered(AbstractValue value, State state, Frame frame, Engine engine) {
     ListenerRun.around(frame)
-        .ifPresent(
-            run -> {
-              // The listener has returned, and its interceptors have ended their transactions.
-              Frame after = Frame.root(frame.type(), frame.method(), frame.self());
-              Execution at = new Execution(state, after, engine);
-              if (MessageSemantics.carriesAcknowledgment(value, state)) {
-                run.markPassingMessageOn();
-              }
-              if (run.awaitsResult()) {
-                await(value, run, at);
-              }
-              run.signature().mediator().outputs().forEach(output -> send(value, output, run, at));
-            });
+        .ifPresent(run -> {
+          // The listener has returned, and its interceptors have ended their transactions.
+          Frame after = Frame.root(frame.type(), frame.method(), frame.self());
+          Execution at = new Execution(state, after, engine);
+          if (MessageSemantics.carriesAcknowledgment(value, state)) {
+            run.markPassingMessageOn();
+          }
+          if (run.awaitsResult()) {
+            await(value, run, at);
+          }
+          run.signature().mediator().outputs().forEach(output -> send(value, output, run, at));
+        });
   }
 
   private void await(AbstractValue result, ListenerRun run, Execution at) {
@@ -71,15 +70,14 @@ public record ListenerResults(
     channels
         .get()
         .flatMap(all -> all.outgoing(output.channel()))
-        .ifPresent(
-            channel -> {
-              Value topic = messages.topicOf(channel, result, output.site(), at.state());
-              TracedStep send =
-                  new ChannelSends(facts)
-                      .add(channel, topic, output.site(), List.of(result), false, at);
-              addWait(output.site(), Set.of(send.id()), at);
-              run.confirms(send, confirmationOfResult(run));
-            });
+        .ifPresent(channel -> {
+          Value topic = messages.topicOf(channel, result, output.site(), at.state());
+          TracedStep send =
+              new ChannelSends(facts)
+                  .add(channel, topic, output.site(), List.of(result), false, at);
+          addWait(output.site(), Set.of(send.id()), at);
+          run.confirms(send, confirmationOfResult(run));
+        });
   }
 
   private static Optional<Claim.Confirmation> confirmationOfResult(ListenerRun run) {

@@ -82,19 +82,13 @@ public final class ListenerRun implements Frame.EnclosingScope {
   public Optional<Site> concurrency() {
     return signature
         .unordered(channel)
-        .or(
-            () ->
-                channel
-                    .settings("concurrency")
-                    .filter(
-                        count ->
-                            count
-                                .value()
-                                .text()
-                                .filter(text -> Numerals.exceeds(text, 1))
-                                .isPresent())
-                    .map(ConfigProperty::site)
-                    .findFirst());
+        .or(() ->
+            channel
+                .settings("concurrency")
+                .filter(count ->
+                    count.value().text().filter(text -> Numerals.exceeds(text, 1)).isPresent())
+                .map(ConfigProperty::site)
+                .findFirst());
   }
 
   /** Says that {@code transaction} commits the offset of the record. */
@@ -155,12 +149,11 @@ public final class ListenerRun implements Frame.EnclosingScope {
     if (signature.acknowledgment() == Signature.Acknowledgment.MANUAL) {
       // The first of several sends to complete acknowledges for all of them.
       boolean sole = chainedSends.size() == 1 && !trace.has(Operation.Basic.ACKNOWLEDGE);
-      chainedSends.forEach(
-          send ->
-              all.put(
-                  send,
-                  Optional.of(Claim.Confirmation.AWAITED)
-                      .filter(any -> sole && send.frame().loops().isEmpty())));
+      chainedSends.forEach(send ->
+          all.put(
+              send,
+              Optional.of(Claim.Confirmation.AWAITED)
+                  .filter(any -> sole && send.frame().loops().isEmpty())));
     }
     transactionalSends.forEach(send -> all.put(send, ofTransaction(send)));
     return all;

@@ -74,10 +74,9 @@ public record Listeners(Channels channels, ListenerCalls calls, FactCollector fa
       mediator.outputs().stream()
           .map(Wiring.Endpoint::channel)
           .filter(output -> channels.outgoing(output).isEmpty())
-          .filter(
-              output ->
-                  channels.all(Direction.INCOMING).stream()
-                      .noneMatch(each -> each.name().equals(output)))
+          .filter(output ->
+              channels.all(Direction.INCOMING).stream()
+                  .noneMatch(each -> each.name().equals(output)))
           .forEach(output -> follow(origin, output, seen, interpreter));
     }
   }
@@ -135,9 +134,8 @@ public record Listeners(Channels channels, ListenerCalls calls, FactCollector fa
         run.awaitsResult() && run.forks(),
         Optional.empty(),
         run.droppingStrategy()
-            .map(
-                setting ->
-                    new Delivery.ErrorHandler(setting, FailureHandler.LOGGING_HANDLER, false)),
+            .map(setting ->
+                new Delivery.ErrorHandler(setting, FailureHandler.LOGGING_HANDLER, false)),
         Optional.empty(),
         SmallRyeWording.of(channel));
   }

@@ -146,14 +146,13 @@ record Signature(Wiring.Mediator mediator) {
     }
     List<Expression> reads =
         TreeWalk.find(Expression.Call.class, declaration)
-            .flatMap(
-                call ->
-                    Reporting.isReport(call.name())
-                        ? call.arguments().stream()
-                        : call
-                            .scope()
-                            .filter(any -> LibraryName.MESSAGE_GETTER.matches(call.name()))
-                            .stream())
+            .flatMap(call ->
+                Reporting.isReport(call.name())
+                    ? call.arguments().stream()
+                    : call
+                        .scope()
+                        .filter(any -> LibraryName.MESSAGE_GETTER.matches(call.name()))
+                        .stream())
             .toList();
     return method().usesOf(declaration.parameters().get(0)).allMatch(reads::contains);
   }

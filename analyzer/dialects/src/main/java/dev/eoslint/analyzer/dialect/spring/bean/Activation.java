@@ -83,11 +83,10 @@ public final class Activation {
    */
   public boolean areAlternatives(TypeSymbol one, TypeSymbol other) {
     return BeanConditions.requiredBy(one).entrySet().stream()
-            .anyMatch(
-                required ->
-                    !BeanConditions.requiredBy(other)
-                        .getOrDefault(required.getKey(), required.getValue())
-                        .equalsIgnoreCase(required.getValue()))
+            .anyMatch(required ->
+                !BeanConditions.requiredBy(other)
+                    .getOrDefault(required.getKey(), required.getValue())
+                    .equalsIgnoreCase(required.getValue()))
         && !(BeanConditions.matchesIfMissing(one) && BeanConditions.matchesIfMissing(other))
         && !mayBeCreatedByCode(one)
         && !mayBeCreatedByCode(other);
@@ -196,18 +195,15 @@ public final class Activation {
       TypeSymbol user, TypeSymbol type, BeanConditions conditions) {
     return user.find(Expression.Creation.class)
         .filter(creation -> creation.type().simpleName().equals(type.declaration().name()))
-        .filter(
-            creation ->
-                user.resolve(creation.type())
-                    .symbol()
-                    .orElse(type)
-                    .qualifiedName()
-                    .equals(type.qualifiedName()))
-        .anyMatch(
-            creation ->
-                user.declaredMethods(
-                        method ->
-                            method.hasAnnotation("Bean") && method.site().contains(creation.site()))
-                    .noneMatch(maker -> conditions.of(user).and(conditions.of(maker)) == Match.NO));
+        .filter(creation ->
+            user.resolve(creation.type())
+                .symbol()
+                .orElse(type)
+                .qualifiedName()
+                .equals(type.qualifiedName()))
+        .anyMatch(creation ->
+            user.declaredMethods(method ->
+                    method.hasAnnotation("Bean") && method.site().contains(creation.site()))
+                .noneMatch(maker -> conditions.of(user).and(conditions.of(maker)) == Match.NO));
   }
 }

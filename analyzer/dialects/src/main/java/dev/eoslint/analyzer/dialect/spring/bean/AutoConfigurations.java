@@ -45,10 +45,8 @@ final class AutoConfigurations {
     SourceTree sources = module.project().sources();
     return sources.files(FileKind.PROPERTIES).stream()
         .filter(file -> FileKind.registersBeans(file.name()) && isReadByBoot(file))
-        .flatMap(
-            file ->
-                namesIn(
-                    COMMENT.matcher(sources.text(file).withoutComments().content()).replaceAll("")))
+        .flatMap(file ->
+            namesIn(COMMENT.matcher(sources.text(file).withoutComments().content()).replaceAll("")))
         .collect(Collectors.toSet());
   }
 
@@ -64,11 +62,10 @@ final class AutoConfigurations {
     Optional<KafkaVersion> boot =
         module.dependencies().version("org.springframework.boot:spring-boot");
     return !list.isInLibrary()
-        || boot.map(
-                version ->
-                    list.name().endsWith(".imports")
-                        ? version.isMinorOrLater(KafkaVersion.of(2, 7))
-                        : version.major() < 3)
+        || boot.map(version ->
+                list.name().endsWith(".imports")
+                    ? version.isMinorOrLater(KafkaVersion.of(2, 7))
+                    : version.major() < 3)
             .orElse(true);
   }
 
@@ -86,18 +83,15 @@ final class AutoConfigurations {
     }
     return Match.ofCases(
         module.configurations().springEnvironment().views().stream()
-            .map(
-                view ->
-                    view.all().stream()
-                        .filter(
-                            property -> property.key().startsWith("spring.autoconfigure.exclude"))
-                        .map(
-                            property ->
-                                Match.of(
-                                    property
-                                        .value()
-                                        .text()
-                                        .map(text -> namesIn(text).noneMatch(className::equals))))
-                        .reduce(Match.YES, Match::and)));
+            .map(view ->
+                view.all().stream()
+                    .filter(property -> property.key().startsWith("spring.autoconfigure.exclude"))
+                    .map(property ->
+                        Match.of(
+                            property
+                                .value()
+                                .text()
+                                .map(text -> namesIn(text).noneMatch(className::equals))))
+                    .reduce(Match.YES, Match::and)));
   }
 }

@@ -61,30 +61,26 @@ final class BackingOff {
                 .owner()
                 .enclosing()
                 .flatMap(type -> type.declaration().annotations().stream()))
-        .map(
-            annotation ->
-                switch (annotation.simpleName()) {
-                  case ON_MISSING_BEAN ->
-                      wanted(annotation, bean)
-                          .map(each -> isMissing(each, bean))
-                          .reduce(Match.YES, Match::and);
-                  // Boot has more beans than are known here, so one that is not found may still
-                  // exist.
-                  case ON_BEAN ->
-                      wanted(annotation, bean)
-                              .allMatch(
-                                  each ->
-                                      each.filter(
-                                              name ->
-                                                  isOfBoot(name)
-                                                      || others(name, bean)
-                                                          .anyMatch(
-                                                              other -> !other.isConditional()))
-                                          .isPresent())
-                          ? Match.YES
-                          : Match.MAYBE;
-                  default -> Match.YES;
-                })
+        .map(annotation ->
+            switch (annotation.simpleName()) {
+              case ON_MISSING_BEAN ->
+                  wanted(annotation, bean)
+                      .map(each -> isMissing(each, bean))
+                      .reduce(Match.YES, Match::and);
+              // Boot has more beans than are known here, so one that is not found may still
+              // exist.
+              case ON_BEAN ->
+                  wanted(annotation, bean)
+                          .allMatch(each ->
+                              each.filter(name ->
+                                      isOfBoot(name)
+                                          || others(name, bean)
+                                              .anyMatch(other -> !other.isConditional()))
+                                  .isPresent())
+                      ? Match.YES
+                      : Match.MAYBE;
+              default -> Match.YES;
+            })
         .reduce(Match.YES, Match::and);
   }
 
@@ -130,10 +126,9 @@ final class BackingOff {
   private Stream<Bean> others(String wanted, Bean bean) {
     return all.stream()
         .filter(other -> !other.equals(bean))
-        .filter(
-            other ->
-                other.names().contains(wanted)
-                    || lineage.computeIfAbsent(other, this::typesOf).contains(wanted));
+        .filter(other ->
+            other.names().contains(wanted)
+                || lineage.computeIfAbsent(other, this::typesOf).contains(wanted));
   }
 
   private Set<String> typesOf(Bean bean) {
@@ -219,11 +214,10 @@ final class BackingOff {
   /** Returns whether a class asks to be configured {@code before} or {@code after} another one. */
   private static boolean orders(TypeSymbol type, String direction, String other) {
     return type.declaration().annotations().stream()
-        .flatMap(
-            annotation ->
-                annotation.simpleName().equalsIgnoreCase("AutoConfigure" + direction)
-                    ? BeanConditions.classNames(annotation, type, "value", "name")
-                    : BeanConditions.classNames(annotation, type, direction, direction + "Name"))
+        .flatMap(annotation ->
+            annotation.simpleName().equalsIgnoreCase("AutoConfigure" + direction)
+                ? BeanConditions.classNames(annotation, type, "value", "name")
+                : BeanConditions.classNames(annotation, type, direction, direction + "Name"))
         .flatMap(Optional::stream)
         .anyMatch(name -> Words.afterLastDot(name).equals(other));
   }

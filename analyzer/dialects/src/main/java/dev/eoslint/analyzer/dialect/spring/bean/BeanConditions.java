@@ -112,12 +112,11 @@ record BeanConditions(ModuleContext module, Unset unset) {
     SpringEnvironment environment = module.configurations().springEnvironment();
     return environment
         .activates(expression)
-        .or(
-            () ->
-                unset == Unset.STAYS_UNLESS_NAMED && seesAllSettings()
-                    ? new DefaultProfiles(module.configurations(), module.project())
-                        .activate(expression)
-                    : Optional.empty());
+        .or(() ->
+            unset == Unset.STAYS_UNLESS_NAMED && seesAllSettings()
+                ? new DefaultProfiles(module.configurations(), module.project())
+                    .activate(expression)
+                : Optional.empty());
   }
 
   private Match onProperty(Annotation annotation, TypeSymbol scope, String expectedByDefault) {
@@ -130,10 +129,9 @@ record BeanConditions(ModuleContext module, Unset unset) {
     }
     return AnnotationValue.in(annotation, scope, "name", "value")
         .map(AnnotationValue::text)
-        .map(
-            name ->
-                name.map(known -> onProperty(prefix.get() + known, expected.get(), ifMissing))
-                    .orElse(Match.MAYBE))
+        .map(name ->
+            name.map(known -> onProperty(prefix.get() + known, expected.get(), ifMissing))
+                .orElse(Match.MAYBE))
         .reduce(Match.YES, Match::and);
   }
 
@@ -179,21 +177,18 @@ record BeanConditions(ModuleContext module, Unset unset) {
     Match match =
         Match.ofCases(
             environment.views().stream()
-                .map(
-                    view ->
-                        Match.of(
-                            view.find(name)
-                                .map(
-                                    property ->
-                                        property
-                                            .value()
-                                            .text()
-                                            .map(
-                                                text ->
-                                                    expected.isEmpty()
-                                                        ? !text.equalsIgnoreCase("false")
-                                                        : text.equalsIgnoreCase(expected)))
-                                .orElse(ifMissing.filter(any -> environment.complete())))));
+                .map(view ->
+                    Match.of(
+                        view.find(name)
+                            .map(property ->
+                                property
+                                    .value()
+                                    .text()
+                                    .map(text ->
+                                        expected.isEmpty()
+                                            ? !text.equalsIgnoreCase("false")
+                                            : text.equalsIgnoreCase(expected)))
+                            .orElse(ifMissing.filter(any -> environment.complete())))));
     return match == Match.NO && unset != Unset.STAYS && !isSettled(name) ? Match.MAYBE : match;
   }
 
@@ -210,11 +205,10 @@ record BeanConditions(ModuleContext module, Unset unset) {
         && search.entriesEndingIn(name).findAny().isEmpty()
         && module.project().filesContaining(name).stream()
             .map(module.project()::contentOf)
-            .noneMatch(
-                code ->
-                    code.contains("setProperty")
-                        || code.contains("setDefaultProperties")
-                        || code.contains("SpringApplicationBuilder"))
+            .noneMatch(code ->
+                code.contains("setProperty")
+                    || code.contains("setDefaultProperties")
+                    || code.contains("SpringApplicationBuilder"))
         && module.configurations().springEnvironment().views().stream()
             .allMatch(view -> view.find(name).isEmpty());
   }

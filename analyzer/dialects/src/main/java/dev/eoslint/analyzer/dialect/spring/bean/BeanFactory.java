@@ -81,12 +81,11 @@ public final class BeanFactory {
   public Grounds assumptions() {
     return Grounds.all(
         assumed.stream()
-            .map(
-                bean ->
-                    Grounds.assumed(
-                        bean.method().declaration().site(),
-                        "The conditions of the bean '%s' hold."
-                            .formatted(bean.method().displayName()))));
+            .map(bean ->
+                Grounds.assumed(
+                    bean.method().declaration().site(),
+                    "The conditions of the bean '%s' hold."
+                        .formatted(bean.method().displayName()))));
   }
 
   private AbstractValue invoke(MethodSymbol method, Execution at) {
@@ -139,17 +138,14 @@ public final class BeanFactory {
   public Optional<AbstractValue> inject(Variable variable, TypeSymbol owner, Execution at) {
     InjectionPoint point = new InjectionPoint(variable, owner);
     return settingsByName(variable, owner, at)
-        .or(
-            () ->
-                properties.value(
-                    variable.annotations(), owner, at.state(), at.frame(), at.engine()))
-        .or(
-            () ->
-                Providers.inject(
-                    variable.type(),
-                    owner,
-                    at.state(),
-                    type -> resolve(point, type, at).or(() -> ownBean(point, type, at))));
+        .or(() ->
+            properties.value(variable.annotations(), owner, at.state(), at.frame(), at.engine()))
+        .or(() ->
+            Providers.inject(
+                variable.type(),
+                owner,
+                at.state(),
+                type -> resolve(point, type, at).or(() -> ownBean(point, type, at))));
   }
 
   /** Old versions of Spring inject a map bean only through <code>@Value("#{name}")</code>. */
@@ -173,15 +169,13 @@ public final class BeanFactory {
         .symbol()
         .filter(type -> wanted.arrayDepth() == 0)
         .map(type -> new OwnBeans(beans.seenBy(point.owner()), point, type))
-        .flatMap(
-            own ->
-                own.component()
-                    .map(type -> AbstractValue.ofType(JavaType.of(type)))
-                    .or(
-                        () ->
-                            own.method()
-                                .map(bean -> create(bean, at))
-                                .filter(bean -> !bean.references().isEmpty())));
+        .flatMap(own ->
+            own.component()
+                .map(type -> AbstractValue.ofType(JavaType.of(type)))
+                .or(() ->
+                    own.method()
+                        .map(bean -> create(bean, at))
+                        .filter(bean -> !bean.references().isEmpty())));
   }
 
   private Optional<AbstractValue> resolve(InjectionPoint point, TypeName wanted, Execution at) {
@@ -190,14 +184,12 @@ public final class BeanFactory {
       return point
           .choose(beans, type)
           // Properties are a map too.
-          .or(
-              () ->
-                  SpringBeans.unique(beans.named(point.variable().name()))
-                      .filter(
-                          bean ->
-                              type.name().equals("java.util.Map")
-                                  && bean.type().is("java.util.Properties")
-                                  && point.qualifier().isEmpty()))
+          .or(() ->
+              SpringBeans.unique(beans.named(point.variable().name()))
+                  .filter(bean ->
+                      type.name().equals("java.util.Map")
+                          && bean.type().is("java.util.Properties")
+                          && point.qualifier().isEmpty()))
           .map(bean -> create(bean, at));
     } else if (makesClients(point.owner().resolve(wanted))) {
       return point
@@ -226,11 +218,10 @@ public final class BeanFactory {
       return type.arguments().stream().anyMatch(BeanFactory::isClient);
     }
     return type.symbol().stream()
-        .anyMatch(
-            symbol ->
-                symbol.isInterface()
-                    && symbol.declaration().methods().stream()
-                        .anyMatch(method -> isClient(symbol.resolve(method.returnType()))));
+        .anyMatch(symbol ->
+            symbol.isInterface()
+                && symbol.declaration().methods().stream()
+                    .anyMatch(method -> isClient(symbol.resolve(method.returnType()))));
   }
 
   private static boolean isClient(JavaType type) {

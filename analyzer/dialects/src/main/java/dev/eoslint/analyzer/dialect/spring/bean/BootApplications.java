@@ -66,10 +66,9 @@ public final class BootApplications {
         || application.declaration().annotations().stream()
             .filter(annotation -> annotation.simpleName().startsWith("Enable"))
             .flatMap(annotation -> application.resolveName(annotation.name()).stream())
-            .anyMatch(
-                type ->
-                    type.symbol().isEmpty()
-                        && KNOWN_ANNOTATIONS.stream().noneMatch(type.name()::startsWith));
+            .anyMatch(type ->
+                type.symbol().isEmpty()
+                    && KNOWN_ANNOTATIONS.stream().noneMatch(type.name()::startsWith));
   }
 
   boolean exist() {
@@ -120,10 +119,9 @@ public final class BootApplications {
     return those(scan -> scan.excludes(type)).isEmpty()
         && (project.mentions('"' + type.qualifiedName() + '"')
             || project.filesReferringTo(type, file -> true).stream()
-                .filter(
-                    file ->
-                        !file.path().equals(type.file().path())
-                            || project.contentOf(file).contains("Application"))
+                .filter(file ->
+                    !file.path().equals(type.file().path())
+                        || project.contentOf(file).contains("Application"))
                 .anyMatch(
                     file -> project.contentOf(file).contains(type.declaration().name() + ".class"))
             || namesSources());

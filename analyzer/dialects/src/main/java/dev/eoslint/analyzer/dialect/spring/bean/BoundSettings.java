@@ -96,10 +96,9 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
             .flatMap(AnnotationValue::text);
     Optional<TypeSymbol> outer =
         type.outer()
-            .filter(
-                around ->
-                    around.declaration().annotations().stream()
-                        .anyMatch(annotation -> WITH_PREFIX.contains(annotation.simpleName())));
+            .filter(around ->
+                around.declaration().annotations().stream()
+                    .anyMatch(annotation -> WITH_PREFIX.contains(annotation.simpleName())));
     return outer.isEmpty()
         ? own
         : outer
@@ -167,11 +166,10 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
       return Stream.concat(Stream.of(field), parameters)
           .flatMap(each -> Annotations.find(each.annotations(), DEFAULT_VALUE, declaring).stream())
           .findFirst()
-          .flatMap(
-              annotation ->
-                  AnnotationValue.of(annotation, "value", declaring)
-                      .flatMap(AnnotationValue::text)
-                      .map(text -> AbstractValue.known(text, annotation.site())));
+          .flatMap(annotation ->
+              AnnotationValue.of(annotation, "value", declaring)
+                  .flatMap(AnnotationValue::text)
+                  .map(text -> AbstractValue.known(text, annotation.site())));
     }
 
     /** A property from outside the sources can replace the text that the code gives a field. */

@@ -219,18 +219,14 @@ public final class ComponentScan implements JarClasses {
         .filesReferringTo(type, project.sources().perhapsContaining(List.of("Bean")))
         .stream()
         .flatMap(file -> project.typesIn(file).stream())
-        .filter(
-            maker ->
-                isOwn(maker.file().path())
-                    || registration(maker).and(conditions.of(maker)) != Match.NO)
-        .anyMatch(
-            maker ->
-                maker.declaration().methods().stream()
-                    .anyMatch(
-                        method ->
-                            method.hasAnnotation("Bean")
-                                && maker.resolve(method.returnType()).is(type.qualifiedName())
-                                && conditions.of(new MethodSymbol(maker, method)) != Match.NO));
+        .filter(maker ->
+            isOwn(maker.file().path()) || registration(maker).and(conditions.of(maker)) != Match.NO)
+        .anyMatch(maker ->
+            maker.declaration().methods().stream()
+                .anyMatch(method ->
+                    method.hasAnnotation("Bean")
+                        && maker.resolve(method.returnType()).is(type.qualifiedName())
+                        && conditions.of(new MethodSymbol(maker, method)) != Match.NO));
   }
 
   /** A scan passes over the classes that are listed as auto-configurations. */
@@ -245,13 +241,12 @@ public final class ComponentScan implements JarClasses {
     return type.outer()
         .filter(outer -> isInLibrary(outer) && isAutoConfigured(outer))
         .map(this::registration)
-        .orElseGet(
-            () ->
-                prefixes.entrySet().stream()
-                    .filter(prefix -> name.startsWith(prefix.getKey()))
-                    .map(Map.Entry::getValue)
-                    .max(Comparator.naturalOrder())
-                    .orElse(Match.NO));
+        .orElseGet(() ->
+            prefixes.entrySet().stream()
+                .filter(prefix -> name.startsWith(prefix.getKey()))
+                .map(Map.Entry::getValue)
+                .max(Comparator.naturalOrder())
+                .orElse(Match.NO));
   }
 
   /** Collects the registrations, and returns whether they are all known. */
@@ -273,10 +268,9 @@ public final class ComponentScan implements JarClasses {
     Launches.LAUNCHERS.stream()
         .flatMap(word -> project.filesContaining(word).stream())
         .filter(file -> !withoutLauncher && isOwn(file.path()))
-        .filter(
-            file ->
-                application.stream()
-                    .allMatch(type -> project.filesReferringTo(type, file::equals).contains(file)))
+        .filter(file ->
+            application.stream()
+                .allMatch(type -> project.filesReferringTo(type, file::equals).contains(file)))
         .forEach(this::registerClassesIn);
     application.map(TypeSymbol::qualifiedName).ifPresent(this::register);
     // The application comes first, since it may exclude what libraries would register.
@@ -337,15 +331,13 @@ public final class ComponentScan implements JarClasses {
         && seen.add(type)
         && project.filesReferringTo(type, file -> true).stream()
             .filter(file -> !file.path().equals(type.file().path()))
-            .anyMatch(
-                file ->
-                    !file.isInLibrary()
-                        || project.typesIn(file).stream()
-                            .anyMatch(
-                                user ->
-                                    visited.contains(user)
-                                        || registration(user) != Match.NO
-                                        || isUsedAnnotation(user, seen)));
+            .anyMatch(file ->
+                !file.isInLibrary()
+                    || project.typesIn(file).stream()
+                        .anyMatch(user ->
+                            visited.contains(user)
+                                || registration(user) != Match.NO
+                                || isUsedAnnotation(user, seen)));
   }
 
   private void visit(TypeSymbol type, Optional<SourceFile> asRegistrar) {
@@ -378,11 +370,10 @@ public final class ComponentScan implements JarClasses {
         case "Import", "ImportAutoConfiguration" ->
             AnnotationValue.in(annotation, type, "value", "classes")
                 .flatMap(value -> value.className().stream())
-                .forEach(
-                    name -> {
-                      imported.add(name);
-                      register(name);
-                    });
+                .forEach(name -> {
+                  imported.add(name);
+                  register(name);
+                });
         case "ImportResource" -> readable = false;
         default -> {
           // Other annotations register nothing, or are visited as types of their own.

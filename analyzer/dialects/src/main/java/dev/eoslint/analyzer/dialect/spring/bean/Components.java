@@ -75,10 +75,9 @@ public final class Components {
     boolean differ =
         below.size() == 1
             || type.declaredMethods(method -> method.body().isPresent() && !method.isConstructor())
-                .anyMatch(
-                    method ->
-                        below.stream()
-                            .anyMatch(heir -> !implementationIn(heir, method).equals(method)));
+                .anyMatch(method ->
+                    below.stream()
+                        .anyMatch(heir -> !implementationIn(heir, method).equals(method)));
     return differ && below.size() <= MOST_HEIRS && below.stream().allMatch(SingletonBeans::contains)
         ? below
         : List.of();

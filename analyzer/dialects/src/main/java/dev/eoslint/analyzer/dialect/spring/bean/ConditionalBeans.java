@@ -57,20 +57,18 @@ public final class ConditionalBeans {
   static boolean onlyBacksOff(MethodSymbol method) {
     return conditions(method)
         .map(Condition::annotation)
-        .allMatch(
-            condition ->
-                condition.simpleName().equals(BackingOff.ON_MISSING_BEAN)
-                    && condition.members().isEmpty());
+        .allMatch(condition ->
+            condition.simpleName().equals(BackingOff.ON_MISSING_BEAN)
+                && condition.members().isEmpty());
   }
 
   /** Several subclasses define the beans that they inherit under one name, so only one counts. */
   private static boolean hasRivalHeirs(MethodSymbol method) {
     return method.owner().lineage().stream()
-        .filter(
-            type ->
-                !type.declaration()
-                    .methods(method.declaration().name(), method.declaration().parameters().size())
-                    .isEmpty())
+        .filter(type ->
+            !type.declaration()
+                .methods(method.declaration().name(), method.declaration().parameters().size())
+                .isEmpty())
         .anyMatch(type -> Components.heirsOf(type).size() > 1);
   }
 
@@ -106,29 +104,26 @@ public final class ConditionalBeans {
         .filesReferringTo(type, project.sources().perhapsContaining(List.of("Import")))
         .stream()
         .flatMap(file -> project.typesIn(file).stream())
-        .filter(
-            user ->
-                user.declaration().annotation("Import").stream()
-                    .flatMap(annotation -> BeanConditions.classNames(annotation, user, "value"))
-                    .anyMatch(Optional.of(type.qualifiedName())::equals));
+        .filter(user ->
+            user.declaration().annotation("Import").stream()
+                .flatMap(annotation -> BeanConditions.classNames(annotation, user, "value"))
+                .anyMatch(Optional.of(type.qualifiedName())::equals));
   }
 
   /** An annotation of the project, such as {@code @OnlyInProduction}, can carry the condition. */
   private static Stream<Condition> among(
       List<Annotation> annotations, TypeSymbol scope, Set<TypeSymbol> seen) {
     return annotations.stream()
-        .flatMap(
-            annotation ->
-                annotation.simpleName().equals("Profile")
-                        || annotation.simpleName().startsWith("Conditional")
-                    ? Stream.of(new Condition(annotation, scope))
-                    : scope
-                        .resolveName(annotation.name())
-                        .flatMap(JavaType::symbol)
-                        .filter(seen::add)
-                        .stream()
-                        .flatMap(
-                            composed ->
-                                among(composed.declaration().annotations(), composed, seen)));
+        .flatMap(annotation ->
+            annotation.simpleName().equals("Profile")
+                    || annotation.simpleName().startsWith("Conditional")
+                ? Stream.of(new Condition(annotation, scope))
+                : scope
+                    .resolveName(annotation.name())
+                    .flatMap(JavaType::symbol)
+                    .filter(seen::add)
+                    .stream()
+                    .flatMap(
+                        composed -> among(composed.declaration().annotations(), composed, seen)));
   }
 }

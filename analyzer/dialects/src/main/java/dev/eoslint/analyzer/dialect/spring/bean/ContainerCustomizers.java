@@ -36,11 +36,10 @@ public record ContainerCustomizers(ModuleContext module) {
   public boolean applies(JavaType declared) {
     return areSupported()
         && declared.arguments().stream()
-            .allMatch(
-                argument ->
-                    argument.isVariable()
-                        || argument.is("java.lang.Object")
-                        || argument.simpleName().equals("ConcurrentMessageListenerContainer"));
+            .allMatch(argument ->
+                argument.isVariable()
+                    || argument.is("java.lang.Object")
+                    || argument.simpleName().equals("ConcurrentMessageListenerContainer"));
   }
 
   /** Returns whether Boot applies one of {@code beans}. */

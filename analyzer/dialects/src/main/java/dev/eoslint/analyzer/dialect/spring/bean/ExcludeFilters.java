@@ -25,17 +25,16 @@ final class ExcludeFilters {
   void add(Annotation scan, TypeSymbol scope) {
     AnnotationValue.in(scan, scope, "excludeFilters")
         .flatMap(filter -> filter.annotation().stream())
-        .forEach(
-            filter -> {
-              AnnotationValue.in(filter, scope, "value", "classes")
-                  .flatMap(value -> value.className().stream())
-                  .forEach(types::add);
-              AnnotationValue.in(filter, scope, "pattern")
-                  .flatMap(value -> value.text().stream())
-                  .map(pattern -> WORD.matcher(pattern).results().map(MatchResult::group).toList())
-                  .filter(words -> !words.isEmpty())
-                  .forEach(patterns::add);
-            });
+        .forEach(filter -> {
+          AnnotationValue.in(filter, scope, "value", "classes")
+              .flatMap(value -> value.className().stream())
+              .forEach(types::add);
+          AnnotationValue.in(filter, scope, "pattern")
+              .flatMap(value -> value.text().stream())
+              .map(pattern -> WORD.matcher(pattern).results().map(MatchResult::group).toList())
+              .filter(words -> !words.isEmpty())
+              .forEach(patterns::add);
+        });
   }
 
   /** Returns whether a filter names {@code type}, a super type of it or one of its annotations. */

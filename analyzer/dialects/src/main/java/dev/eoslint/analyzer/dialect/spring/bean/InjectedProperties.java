@@ -61,10 +61,9 @@ record InjectedProperties(Configurations configurations) {
   }
 
   private AbstractValue resolved(Optional<String> text, Annotation annotation) {
-    return text.map(
-            written ->
-                AbstractValue.of(
-                    configurations.springEnvironment().resolve(written, annotation.site())))
+    return text.map(written ->
+            AbstractValue.of(
+                configurations.springEnvironment().resolve(written, annotation.site())))
         .orElseGet(AbstractValue::opaque);
   }
 }

@@ -90,10 +90,9 @@ final class Launches {
           .part(expression)
           .variable()
           .map(StepBack::toValues)
-          .filter(
-              values ->
-                  values.size() == 1
-                      && method.declaration().site().contains(values.get(0).expression().site()))
+          .filter(values ->
+              values.size() == 1
+                  && method.declaration().site().contains(values.get(0).expression().site()))
           .flatMap(values -> contextOf(values.get(0).expression()));
     }
     if (!(expression instanceof Expression.Call call)) {

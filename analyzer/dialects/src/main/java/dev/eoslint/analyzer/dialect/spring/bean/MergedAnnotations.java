@@ -29,9 +29,8 @@ public final class MergedAnnotations {
   public static List<MergedAnnotation> on(MethodSymbol method, String name) {
     return nearest(
         overridden(method)
-            .map(
-                each ->
-                    among(each.declaration().annotations(), name, each.owner(), new HashSet<>())));
+            .map(each ->
+                among(each.declaration().annotations(), name, each.owner(), new HashSet<>())));
   }
 
   /** Returns the annotations of {@code type}, or else of its nearest annotated supertype. */
@@ -67,10 +66,9 @@ public final class MergedAnnotations {
   private static Stream<MethodSymbol> overridden(MethodSymbol method) {
     Method declaration = method.declaration();
     return method.owner().methods(declaration.name(), declaration.parameters().size()).stream()
-        .filter(
-            other ->
-                other.equals(method)
-                    || (!other.owner().equals(method.owner()) && overrides(declaration, other)));
+        .filter(other ->
+            other.equals(method)
+                || (!other.owner().equals(method.owner()) && overrides(declaration, other)));
   }
 
   private static boolean overrides(Method method, MethodSymbol inherited) {
@@ -78,12 +76,11 @@ public final class MergedAnnotations {
     List<String> variables = inherited.owner().declaration().typeParameters();
     return parameters.size() == method.parameters().size()
         && IntStream.range(0, parameters.size())
-            .allMatch(
-                index -> {
-                  String type = parameters.get(index).type().simpleName();
-                  return variables.contains(type)
-                      || type.equals(method.parameters().get(index).type().simpleName());
-                });
+            .allMatch(index -> {
+              String type = parameters.get(index).type().simpleName();
+              return variables.contains(type)
+                  || type.equals(method.parameters().get(index).type().simpleName());
+            });
   }
 
   private static List<MergedAnnotation> among(
@@ -103,11 +100,9 @@ public final class MergedAnnotations {
             .resolveName(annotation.name())
             .flatMap(JavaType::symbol)
             .filter(visited::add)
-            .ifPresent(
-                composed ->
-                    among(composed.declaration().annotations(), name, composed, visited)
-                        .forEach(
-                            meta -> found.add(merge(meta, composed, direct(annotation, scope)))));
+            .ifPresent(composed ->
+                among(composed.declaration().annotations(), name, composed, visited)
+                    .forEach(meta -> found.add(merge(meta, composed, direct(annotation, scope)))));
       }
     }
     return found;
@@ -128,9 +123,8 @@ public final class MergedAnnotations {
     for (Variable element : elements) {
       element
           .initialiser()
-          .ifPresent(
-              value ->
-                  attributes.put(target(element, composed), new AnnotationValue(value, composed)));
+          .ifPresent(value ->
+              attributes.put(target(element, composed), new AnnotationValue(value, composed)));
     }
     // Two elements can be aliases of one attribute, so explicit values come after all defaults.
     for (Variable element : elements) {

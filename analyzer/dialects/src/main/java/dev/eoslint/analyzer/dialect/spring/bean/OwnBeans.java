@@ -32,11 +32,9 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
     } else if (hasOwnQualifier()) {
       return SpringBeans.unique(
           all.stream()
-              .filter(
-                  bean ->
-                      ownQualifiers()
-                          .allMatch(
-                              own -> bean.method().declaration().hasAnnotation(own.simpleName())))
+              .filter(bean ->
+                  ownQualifiers()
+                      .allMatch(own -> bean.method().declaration().hasAnnotation(own.simpleName())))
               .toList());
     } else if (point.qualifier().isPresent() || !primaries().isEmpty()) {
       return Optional.empty();
@@ -71,11 +69,10 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
         ? only(all.stream()
                 .filter(each -> SpringBeans.nameOf(each).equals(point.variable().name()))
                 .toList())
-            .filter(
-                each ->
-                    !isConditional(each)
-                        && !each.equals(point.owner())
-                        && SingletonBeans.contains(each))
+            .filter(each ->
+                !isConditional(each)
+                    && !each.equals(point.owner())
+                    && SingletonBeans.contains(each))
         : Optional.empty();
   }
 
@@ -83,12 +80,11 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
   private Optional<TypeSymbol> beforeFallbacks() {
     return !made().isEmpty() && made().stream().allMatch(bean -> BackingOff.yieldsTo(type, bean))
         ? only(components().filter(Components::mayInclude).toList())
-            .filter(
-                each ->
-                    !isConditional(each)
-                        && !each.equals(point.owner())
-                        && SingletonBeans.contains(each)
-                        && beans.activation().mayBeBean(each))
+            .filter(each ->
+                !isConditional(each)
+                    && !each.equals(point.owner())
+                    && SingletonBeans.contains(each)
+                    && beans.activation().mayBeBean(each))
         : Optional.empty();
   }
 
@@ -148,10 +144,9 @@ record OwnBeans(SpringBeans beans, InjectionPoint point, TypeSymbol type) {
   private boolean isConditional(TypeSymbol component) {
     return component.declaration().annotations().stream()
         .filter(annotation -> LibraryName.BEAN_CONDITION.matches(annotation.simpleName()))
-        .anyMatch(
-            condition ->
-                Guess.STUB_TYPE.matches(component.declaration().name())
-                    || !beans.activation().isMet(condition, component));
+        .anyMatch(condition ->
+            Guess.STUB_TYPE.matches(component.declaration().name())
+                || !beans.activation().isMet(condition, component));
   }
 
   private static boolean answersTo(TypeSymbol component, String name) {

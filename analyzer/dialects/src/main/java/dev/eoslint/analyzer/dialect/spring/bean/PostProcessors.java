@@ -97,9 +97,8 @@ public record PostProcessors(SpringBeans beans) {
   private boolean isRun(MethodSymbol callback) {
     boolean scanned =
         callback.owner().declaration().annotations().stream()
-            .anyMatch(
-                annotation ->
-                    Set.of("Component", "Configuration").contains(annotation.simpleName()));
+            .anyMatch(annotation ->
+                Set.of("Component", "Configuration").contains(annotation.simpleName()));
     List<JavaType> kafka = testedTypes(callback).filter(PostProcessors::isOfKafka).toList();
     return !kafka.isEmpty()
         && kafka.stream().allMatch(type -> type.name().endsWith("ContainerFactory"))
@@ -134,10 +133,9 @@ public record PostProcessors(SpringBeans beans) {
         .find(Statement.Return.class)
         .filter(it -> lambdas.stream().noneMatch(lambda -> lambda.site().contains(it.site())))
         .flatMap(returned -> returned.value().stream())
-        .anyMatch(
-            value ->
-                !callback.part(value).names(bean)
-                    && !(value instanceof Expression.Literal)
-                    && !(value instanceof Expression.Call call && CALLBACKS.contains(call.name())));
+        .anyMatch(value ->
+            !callback.part(value).names(bean)
+                && !(value instanceof Expression.Literal)
+                && !(value instanceof Expression.Call call && CALLBACKS.contains(call.name())));
   }
 }

@@ -30,14 +30,12 @@ public final class ProfileRivals {
       return matching;
     }
     return namesakes.stream()
-        .filter(
-            bean ->
-                profilesOf(bean.method()).stream()
-                    .anyMatch(
-                        name ->
-                            isExpression(name)
-                                ? own.stream().noneMatch(name::contains)
-                                : !Environments.isDevelopment(name)))
+        .filter(bean ->
+            profilesOf(bean.method()).stream()
+                .anyMatch(name ->
+                    isExpression(name)
+                        ? own.stream().noneMatch(name::contains)
+                        : !Environments.isDevelopment(name)))
         .toList();
   }
 

@@ -42,11 +42,10 @@ public record SelfStartingBeans(ModuleContext module, SpringBeans beans) {
     return beans.applications().exist()
         && HOOKS.stream().anyMatch(project.contentOf(file)::contains)
         && project.typesIn(file).stream()
-            .anyMatch(
-                type ->
-                    hasHook(type)
-                        && beans.mayRegister(type)
-                        && new BeanConditions(module).of(type) != BeanConditions.Match.NO);
+            .anyMatch(type ->
+                hasHook(type)
+                    && beans.mayRegister(type)
+                    && new BeanConditions(module).of(type) != BeanConditions.Match.NO);
   }
 
   private static boolean hasHook(TypeSymbol type) {

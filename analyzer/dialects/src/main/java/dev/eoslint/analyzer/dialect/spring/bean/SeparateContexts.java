@@ -144,10 +144,8 @@ public final class SeparateContexts {
       used =
           files.stream()
               .filter(file -> !reached.contains(file))
-              .filter(
-                  file ->
-                      users.computeIfAbsent(file, this::usersOf).stream()
-                          .anyMatch(reached::contains))
+              .filter(file ->
+                  users.computeIfAbsent(file, this::usersOf).stream().anyMatch(reached::contains))
               .toList();
     } while (reached.addAll(used));
     return reached;
@@ -174,10 +172,9 @@ public final class SeparateContexts {
 
   private boolean creates(SourceFile user, TypeSymbol type) {
     return project.typesIn(user).stream()
-        .anyMatch(
-            scope ->
-                scope
-                    .find(Expression.Creation.class)
-                    .anyMatch(creation -> scope.resolve(creation.type()).is(type.qualifiedName())));
+        .anyMatch(scope ->
+            scope
+                .find(Expression.Creation.class)
+                .anyMatch(creation -> scope.resolve(creation.type()).is(type.qualifiedName())));
   }
 }

@@ -206,13 +206,8 @@ public final class SpringBeans {
       TypeSymbol owner = method.owner();
       return method
           .find(Expression.Creation.class)
-          .flatMap(
-              made ->
-                  made
-                      .body()
-                      .map(owner::inner)
-                      .or(() -> owner.resolve(made.type()).symbol())
-                      .stream());
+          .flatMap(made ->
+              made.body().map(owner::inner).or(() -> owner.resolve(made.type()).symbol()).stream());
     }
 
     private boolean creates(TypeSymbol type) {
@@ -241,11 +236,10 @@ public final class SpringBeans {
       for (Method method : type.declaration().methods()) {
         Annotations.find(method.annotations(), BEAN, type)
             .map(annotation -> bean(type, method, annotation))
-            .flatMap(
-                bean ->
-                    bean.site().library().isEmpty()
-                        ? Optional.of(bean)
-                        : bean.under(componentScan.match(bean.method())))
+            .flatMap(bean ->
+                bean.site().library().isEmpty()
+                    ? Optional.of(bean)
+                    : bean.under(componentScan.match(bean.method())))
             .stream()
             .flatMap(SpringBeans::asOverridden)
             .forEach(found::add);
@@ -254,13 +248,12 @@ public final class SpringBeans {
     BackingOff onBeans =
         new BackingOff(found, classPath, this::components, componentScan::isAutoConfigured);
     return found.stream()
-        .flatMap(
-            bean ->
-                (bean.site().library().isEmpty()
-                        ? Optional.of(bean)
-                        : bean.under(
-                            onBeans.of(bean).and(bean.isConditional() ? Match.MAYBE : Match.YES)))
-                    .stream())
+        .flatMap(bean ->
+            (bean.site().library().isEmpty()
+                    ? Optional.of(bean)
+                    : bean.under(
+                        onBeans.of(bean).and(bean.isConditional() ? Match.MAYBE : Match.YES)))
+                .stream())
         .toList();
   }
 
@@ -304,10 +297,9 @@ public final class SpringBeans {
   public boolean mentions(String... words) {
     return Stream.of(words)
         .flatMap(word -> project.filesContaining(word).stream())
-        .anyMatch(
-            file ->
-                !file.isInLibrary()
-                    || project.typesIn(file).stream().anyMatch(componentScan::mayInclude));
+        .anyMatch(file ->
+            !file.isInLibrary()
+                || project.typesIn(file).stream().anyMatch(componentScan::mayInclude));
   }
 
   /**
@@ -333,10 +325,8 @@ public final class SpringBeans {
   public List<TypeSymbol> components(String simpleName) {
     return typesMentioning(simpleName).stream()
         .filter(type -> !type.declaration().annotations().isEmpty())
-        .filter(
-            type ->
-                type.superTypes().stream()
-                    .anyMatch(parent -> parent.simpleName().equals(simpleName)))
+        .filter(type ->
+            type.superTypes().stream().anyMatch(parent -> parent.simpleName().equals(simpleName)))
         .toList();
   }
 
@@ -353,13 +343,12 @@ public final class SpringBeans {
 
   /** Returns the beans that are declared as one of {@code types} or as a subtype in the project. */
   public List<Bean> ofType(Set<String> types) {
-    return matching(
-        bean ->
-            types.contains(bean.type().name())
-                || bean.type()
-                    .symbol()
-                    .filter(type -> !Collections.disjoint(type.superTypeNames(), types))
-                    .isPresent());
+    return matching(bean ->
+        types.contains(bean.type().name())
+            || bean.type()
+                .symbol()
+                .filter(type -> !Collections.disjoint(type.superTypeNames(), types))
+                .isPresent());
   }
 
   /** Returns the beans whose declared type has a name with this ending. */
@@ -404,10 +393,8 @@ public final class SpringBeans {
   Optional<Annotation> annotationOfMaker(TypeSymbol type, String qualifiedName) {
     return only(matching(bean -> bean.type().is(type.qualifiedName())))
         .map(Bean::method)
-        .flatMap(
-            method ->
-                Annotations.find(
-                    method.declaration().annotations(), qualifiedName, method.owner()));
+        .flatMap(method ->
+            Annotations.find(method.declaration().annotations(), qualifiedName, method.owner()));
   }
 
   /** Returns the only bean method that creates an object of the class {@code type} itself. */
@@ -459,14 +446,12 @@ public final class SpringBeans {
    */
   public static List<Bean> visibleFrom(TypeSymbol user, List<Bean> candidates) {
     return candidates.stream()
-        .filter(
-            bean ->
-                candidates.stream()
-                    .noneMatch(
-                        other ->
-                            !other.isConditional()
-                                && other.names().equals(bean.names())
-                                && sharedFolders(other, user) > sharedFolders(bean, user)))
+        .filter(bean ->
+            candidates.stream()
+                .noneMatch(other ->
+                    !other.isConditional()
+                        && other.names().equals(bean.names())
+                        && sharedFolders(other, user) > sharedFolders(bean, user)))
         .toList();
   }
 

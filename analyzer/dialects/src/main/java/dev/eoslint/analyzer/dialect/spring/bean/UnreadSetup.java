@@ -16,12 +16,11 @@ public record UnreadSetup(JavaProject project) {
   public Optional<UnreadInput> of(AbstractValue value, UnreadInput.Kind kind, Site place) {
     return value
         .lostAt()
-        .flatMap(
-            origin ->
-                callAt(origin)
-                    .flatMap(UnreadSetup::receiverOf)
-                    .filter(UnreadSetup::isUnread)
-                    .map(type -> new UnreadInput(place, kind, type.name(), origin)));
+        .flatMap(origin ->
+            callAt(origin)
+                .flatMap(UnreadSetup::receiverOf)
+                .filter(UnreadSetup::isUnread)
+                .map(type -> new UnreadInput(place, kind, type.name(), origin)));
   }
 
   private Optional<TypedExpression> callAt(Site site) {
@@ -33,12 +32,11 @@ public record UnreadSetup(JavaProject project) {
         .flatMap(file -> project.typesIn(file).stream())
         .filter(type -> type.declaration().site().contains(site))
         .reduce((outer, inner) -> inner)
-        .flatMap(
-            type ->
-                type.find(Expression.Call.class)
-                    .filter(call -> call.site().equals(site))
-                    .findFirst()
-                    .map(call -> new TypedExpression(call, type)));
+        .flatMap(type ->
+            type.find(Expression.Call.class)
+                .filter(call -> call.site().equals(site))
+                .findFirst()
+                .map(call -> new TypedExpression(call, type)));
   }
 
   /** Returns the type of the last receiver in a chain of calls that has a known type. */

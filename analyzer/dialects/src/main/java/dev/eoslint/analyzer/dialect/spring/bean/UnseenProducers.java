@@ -53,10 +53,9 @@ record UnseenProducers(FactCollector facts) {
   private static boolean passesId(Expression.Call call) {
     return call.arguments().stream()
         .map(it -> it instanceof Expression.Call getter ? getter.name() : ConstantNames.of(it))
-        .anyMatch(
-            name ->
-                !name.equals("null")
-                    && (Guess.TRANSACTIONAL_ID.matches(name)
-                        || Guess.TRANSACTIONAL_ID.matches(call.name())));
+        .anyMatch(name ->
+            !name.equals("null")
+                && (Guess.TRANSACTIONAL_ID.matches(name)
+                    || Guess.TRANSACTIONAL_ID.matches(call.name())));
   }
 }

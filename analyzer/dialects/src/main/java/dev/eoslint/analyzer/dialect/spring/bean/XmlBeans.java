@@ -80,13 +80,12 @@ public final class XmlBeans {
   /** Returns one gap for each file. */
   public List<CoverageGap> gaps() {
     return files.stream()
-        .map(
-            file ->
-                new CoverageGap(
-                    file.site(),
-                    CoverageGap.Kind.UNRESOLVED_FACTORY,
-                    "Spring's XML bean definitions are not read, so the Kafka beans in this file were not checked.",
-                    "Define these beans in Java or with spring.kafka properties, or review them yourself."))
+        .map(file ->
+            new CoverageGap(
+                file.site(),
+                CoverageGap.Kind.UNRESOLVED_FACTORY,
+                "Spring's XML bean definitions are not read, so the Kafka beans in this file were not checked.",
+                "Define these beans in Java or with spring.kafka properties, or review them yourself."))
         .toList();
   }
 

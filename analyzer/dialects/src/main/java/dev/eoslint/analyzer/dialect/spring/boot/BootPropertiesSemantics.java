@@ -69,13 +69,11 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
           SpringTypes.provided(
               JavaType.library(holder.name() + "." + property),
               ownPrefix(invocation)
-                  .map(
-                      prefix ->
-                          Map.of(
-                              SpringTypes.PREFIX_ATTRIBUTE,
-                              AbstractValue.known(
-                                  prefix + "." + property.toLowerCase(Locale.ROOT),
-                                  invocation.site())))
+                  .map(prefix ->
+                      Map.of(
+                          SpringTypes.PREFIX_ATTRIBUTE,
+                          AbstractValue.known(
+                              prefix + "." + property.toLowerCase(Locale.ROOT), invocation.site())))
                   .orElseGet(Map::of)));
     }
     String group = groupOf(holder, invocation);
@@ -114,16 +112,13 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
     SpringEnvironment environment = configurations.springEnvironment();
     return ProfileMaps.join(
         environment.views().stream()
-            .map(
-                view ->
-                    ProfileMaps.map(
-                        view.under(group + ".properties").stream()
-                            .map(
-                                each ->
-                                    new Setting(
-                                        each.key(), each.value(), each.site(), each.key(), false))
-                            .toList(),
-                        environment.complete()))
+            .map(view ->
+                ProfileMaps.map(
+                    view.under(group + ".properties").stream()
+                        .map(each ->
+                            new Setting(each.key(), each.value(), each.site(), each.key(), false))
+                        .toList(),
+                    environment.complete()))
             .toList());
   }
 

@@ -108,30 +108,27 @@ public final class BootSettings {
   public static List<ClientConfig> streams(SpringEnvironment environment) {
     return environment.views().stream()
         .filter(BootSettings::configuresStreams)
-        .map(
-            view ->
-                streams(
-                        withCommonServers(settings(view, STREAMS, STREAMS_FIELDS, List.of()), view),
-                        environment.complete(),
-                        view)
-                    .withNaming(naming(view, STREAMS, STREAMS_FIELDS)))
+        .map(view ->
+            streams(
+                    withCommonServers(settings(view, STREAMS, STREAMS_FIELDS, List.of()), view),
+                    environment.complete(),
+                    view)
+                .withNaming(naming(view, STREAMS, STREAMS_FIELDS)))
         .toList();
   }
 
   /** Returns what {@code buildAdminProperties} holds, once for each profile. */
   static List<ClientConfig> admins(SpringEnvironment environment) {
     return environment.views().stream()
-        .map(
-            view ->
-                new ClientConfig(
-                    ClientRole.ADMIN,
-                    withCommonServers(
-                        settings(view, "spring.kafka.admin", Map.of(), List.of()), view),
-                    List.of(),
-                    List.of(),
-                    isComplete(view, environment),
-                    view.profile(),
-                    Optional.empty()))
+        .map(view ->
+            new ClientConfig(
+                ClientRole.ADMIN,
+                withCommonServers(settings(view, "spring.kafka.admin", Map.of(), List.of()), view),
+                List.of(),
+                List.of(),
+                isComplete(view, environment),
+                view.profile(),
+                Optional.empty()))
         .toList();
   }
 
@@ -183,12 +180,11 @@ public final class BootSettings {
     return environment
         .firstSiteUnder("spring.kafka.consumer")
         .or(() -> environment.firstSiteUnder("spring.kafka.listener"))
-        .or(
-            () ->
-                environment.views().stream()
-                    .flatMap(view -> deadIsolation(view).stream())
-                    .map(ignored -> ignored.setting().site())
-                    .findFirst());
+        .or(() ->
+            environment.views().stream()
+                .flatMap(view -> deadIsolation(view).stream())
+                .map(ignored -> ignored.setting().site())
+                .findFirst());
   }
 
   /**
@@ -282,16 +278,15 @@ public final class BootSettings {
           default -> STREAMS_FIELDS;
         };
     return environment.views().stream()
-        .map(
-            view ->
-                new ClientConfig(
-                    role,
-                    settings(view, prefix + ".properties", group, fields, List.of(ISOLATION)),
-                    List.of(),
-                    List.of(),
-                    environment.complete() && !view.under(prefix).isEmpty(),
-                    view.profile(),
-                    Optional.empty()))
+        .map(view ->
+            new ClientConfig(
+                role,
+                settings(view, prefix + ".properties", group, fields, List.of(ISOLATION)),
+                List.of(),
+                List.of(),
+                environment.complete() && !view.under(prefix).isEmpty(),
+                view.profile(),
+                Optional.empty()))
         .toList();
   }
 
@@ -312,18 +307,16 @@ public final class BootSettings {
         settings.add(setting(property.key(), property, common + "." + property.key()));
       }
     }
-    fields.forEach(
-        (field, key) ->
-            view.find(role + "." + field)
-                .ifPresent(
-                    property ->
-                        settings.add(
-                            new Setting(
-                                key,
-                                BootValues.convert(key, property.value()),
-                                property.site(),
-                                property.spelling(),
-                                false))));
+    fields.forEach((field, key) ->
+        view.find(role + "." + field)
+            .ifPresent(property ->
+                settings.add(
+                    new Setting(
+                        key,
+                        BootValues.convert(key, property.value()),
+                        property.site(),
+                        property.spelling(),
+                        false))));
     for (SpringProperty property : view.under(role + ".properties")) {
       settings.add(setting(property.key(), property, role + ".properties." + property.key()));
     }
@@ -338,13 +331,12 @@ public final class BootSettings {
   public static List<IgnoredSetting> deadIsolation(SpringProperties view) {
     return view.under(COMMON).stream()
         .filter(property -> property.key().equals(ISOLATION))
-        .map(
-            property ->
-                new IgnoredSetting(
-                    setting(ISOLATION, property, COMMON + "." + ISOLATION),
-                    "Spring Boot overrides spring.kafka.properties.isolation.level with its"
-                        + " consumer default.",
-                    true))
+        .map(property ->
+            new IgnoredSetting(
+                setting(ISOLATION, property, COMMON + "." + ISOLATION),
+                "Spring Boot overrides spring.kafka.properties.isolation.level with its"
+                    + " consumer default.",
+                true))
         .toList();
   }
 
@@ -365,12 +357,11 @@ public final class BootSettings {
   /** Returns whether Boot lets listeners take all records of a poll at once in every view. */
   public static boolean listensInBatches(SpringEnvironment environment) {
     return environment.views().stream()
-        .allMatch(
-            view ->
-                view.find(LISTENER_TYPE)
-                    .flatMap(type -> type.value().text())
-                    .filter("batch"::equalsIgnoreCase)
-                    .isPresent());
+        .allMatch(view ->
+            view.find(LISTENER_TYPE)
+                .flatMap(type -> type.value().text())
+                .filter("batch"::equalsIgnoreCase)
+                .isPresent());
   }
 
   /** Returns the first setting that makes Boot define its Kafka transaction manager. */

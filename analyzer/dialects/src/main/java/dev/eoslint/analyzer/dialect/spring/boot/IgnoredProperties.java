@@ -67,18 +67,15 @@ public final class IgnoredProperties {
     Stream<IgnoredSetting> unbound =
         environment.properties(config.profile()).under(ROOT).stream()
             .flatMap(property -> meant(property, config.role()).stream())
-            .filter(
-                setting ->
-                    !SpringNames.same(setting.spelling(), BootSettings.PREFIX)
-                        && bound.stream().noneMatch(other -> other.site().equals(setting.site())))
+            .filter(setting ->
+                !SpringNames.same(setting.spelling(), BootSettings.PREFIX)
+                    && bound.stream().noneMatch(other -> other.site().equals(setting.site())))
             .filter(setting -> !isReadByCode(setting.spelling()))
-            .map(
-                setting ->
-                    new IgnoredSetting(
-                        setting,
-                        "Spring Boot has no property %s and ignores it."
-                            .formatted(setting.spelling()),
-                        fromBoot));
+            .map(setting ->
+                new IgnoredSetting(
+                    setting,
+                    "Spring Boot has no property %s and ignores it.".formatted(setting.spelling()),
+                    fromBoot));
     return Stream.concat(dropped, unbound)
         .filter(ignored -> !config.mentions(ignored.setting().key()))
         .toList();
@@ -98,14 +95,13 @@ public final class IgnoredProperties {
     String letters = Words.withoutSeparators(property.key().substring(start));
     return Optional.ofNullable(MEANT.getOrDefault(role, Map.of()).get(letters))
         .filter(key -> role == ClientRole.STREAMS || !property.key().startsWith("streams."))
-        .map(
-            key ->
-                new Setting(
-                    key,
-                    BootValues.convert(key, property.value()),
-                    property.site(),
-                    ROOT + "." + property.key(),
-                    false));
+        .map(key ->
+            new Setting(
+                key,
+                BootValues.convert(key, property.value()),
+                property.site(),
+                ROOT + "." + property.key(),
+                false));
   }
 
   /** A placeholder names the property itself, {@code @ConfigurationProperties} a prefix of it. */

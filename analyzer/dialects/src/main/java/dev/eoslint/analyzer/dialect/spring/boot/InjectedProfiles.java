@@ -30,25 +30,24 @@ public final class InjectedProfiles {
       return configs;
     }
     return views.stream()
-        .map(
-            view -> {
-              ClientConfig config =
-                  configs.stream()
-                      .filter(each -> each.profile().equals(view.profile()))
-                      .findFirst()
-                      .orElse(configs.get(0));
-              return new ClientConfig(
-                  config.role(),
-                  config.settings().stream().map(setting -> inView(setting, view, views)).toList(),
-                  config.ignored(),
-                  config.frameworkDefaults(),
-                  config.complete(),
-                  view.profile(),
-                  config.beginning(),
-                  config.naming(),
-                  config.unreadSource(),
-                  config.unseen());
-            })
+        .map(view -> {
+          ClientConfig config =
+              configs.stream()
+                  .filter(each -> each.profile().equals(view.profile()))
+                  .findFirst()
+                  .orElse(configs.get(0));
+          return new ClientConfig(
+              config.role(),
+              config.settings().stream().map(setting -> inView(setting, view, views)).toList(),
+              config.ignored(),
+              config.frameworkDefaults(),
+              config.complete(),
+              view.profile(),
+              config.beginning(),
+              config.naming(),
+              config.unreadSource(),
+              config.unseen());
+        })
         .toList();
   }
 
@@ -91,11 +90,10 @@ public final class InjectedProfiles {
   private static Optional<Value> defaultOf(String name, Value part) {
     return part instanceof Value.OneOf value
         ? value.alternatives().stream()
-            .filter(
-                each ->
-                    each instanceof Value.External absent
-                        && absent.defaultValue().isPresent()
-                        && SpringNames.same(absent.name(), name))
+            .filter(each ->
+                each instanceof Value.External absent
+                    && absent.defaultValue().isPresent()
+                    && SpringNames.same(absent.name(), name))
             .findFirst()
         : Optional.empty();
   }
@@ -126,10 +124,9 @@ public final class InjectedProfiles {
             .toList();
     return written.stream().allMatch(value -> alternatives.stream().anyMatch(value::sameMeaning))
         && alternatives.stream()
-            .allMatch(
-                value ->
-                    written.stream().anyMatch(value::sameMeaning)
-                        || (value instanceof Value.External absent
-                            && SpringNames.same(absent.name(), name)));
+            .allMatch(value ->
+                written.stream().anyMatch(value::sameMeaning)
+                    || (value instanceof Value.External absent
+                        && SpringNames.same(absent.name(), name)));
   }
 }

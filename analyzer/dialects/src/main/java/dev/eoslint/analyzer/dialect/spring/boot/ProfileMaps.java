@@ -42,10 +42,9 @@ public final class ProfileMaps {
       List<ClientConfig> configs, Site site, Predicate<ClientConfig> hasDefaults) {
     ConfigMap map =
         join(configs.stream()
-                .map(
-                    config ->
-                        (hasDefaults.test(config) ? defaultsOf(config, site) : ConfigMap.empty())
-                            .withAll(map(config.settings(), config.complete())))
+                .map(config ->
+                    (hasDefaults.test(config) ? defaultsOf(config, site) : ConfigMap.empty())
+                        .withAll(map(config.settings(), config.complete())))
                 .toList())
             .beginningAt(site);
     // Boot always writes the servers, by default localhost.
@@ -139,23 +138,21 @@ public final class ProfileMaps {
       return List.of(joined);
     }
     return boot.stream()
-        .map(
-            profile ->
-                new ClientConfig(
-                    joined.role(),
-                    joined.settings().stream()
-                        .flatMap(
-                            setting ->
-                                isUnchanged(setting, boot)
-                                    ? profile.lastSetting(setting.key()).stream()
-                                    : Stream.of(setting))
-                        .toList(),
-                    profile.ignored(),
-                    profile.frameworkDefaults(),
-                    true,
-                    profile.profile(),
-                    joined.beginning(),
-                    profile.naming()))
+        .map(profile ->
+            new ClientConfig(
+                joined.role(),
+                joined.settings().stream()
+                    .flatMap(setting ->
+                        isUnchanged(setting, boot)
+                            ? profile.lastSetting(setting.key()).stream()
+                            : Stream.of(setting))
+                    .toList(),
+                profile.ignored(),
+                profile.frameworkDefaults(),
+                true,
+                profile.profile(),
+                joined.beginning(),
+                profile.naming()))
         .toList();
   }
 

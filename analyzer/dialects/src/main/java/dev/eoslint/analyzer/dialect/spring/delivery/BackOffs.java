@@ -70,18 +70,16 @@ record BackOffs(boolean endless, Optional<Long> retries, Optional<Long> millis) 
   /** Returns what the handler does before it gives up, as the start of a sentence. */
   String describe() {
     return retries
-        .map(
-            count ->
-                "The error handler tries a failed record %d times%s"
-                    .formatted(
-                        count + 1,
-                        millis
-                            .map(
-                                total ->
-                                    total % 1000 == 0
-                                        ? " with %d s of back-off in all".formatted(total / 1000)
-                                        : " with %d ms of back-off in all".formatted(total))
-                            .orElse("")))
+        .map(count ->
+            "The error handler tries a failed record %d times%s"
+                .formatted(
+                    count + 1,
+                    millis
+                        .map(total ->
+                            total % 1000 == 0
+                                ? " with %d s of back-off in all".formatted(total / 1000)
+                                : " with %d ms of back-off in all".formatted(total))
+                        .orElse("")))
         .orElse("The error handler retries a failed record");
   }
 }

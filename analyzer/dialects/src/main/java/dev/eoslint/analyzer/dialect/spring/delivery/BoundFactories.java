@@ -45,24 +45,21 @@ public record BoundFactories(
     Execution at = Execution.of(call);
     call.receiver()
         .flatMap(template -> producers.of(template, at))
-        .filter(
-            own ->
-                !own.identities().isEmpty()
-                    && !beans.mentions("setTransactionSynchronization", "setAllowNonTransactional"))
-        .filter(
-            own ->
-                bound(open, at)
-                    .allMatch(other -> other.filter(known -> differ(known, own)).isPresent()))
-        .ifPresent(
-            own ->
-                facts.addHazard(
-                    new DeliveryHazard.StraySend(
-                        call.site(),
-                        Value.unknown(),
-                        DeliveryHazard.StraySend.Reason.OTHER_FACTORY,
-                        open.kafka().get(0).begin(),
-                        call.frame().path(),
-                        SpringWording.OTHER_FACTORY)));
+        .filter(own ->
+            !own.identities().isEmpty()
+                && !beans.mentions("setTransactionSynchronization", "setAllowNonTransactional"))
+        .filter(own ->
+            bound(open, at)
+                .allMatch(other -> other.filter(known -> differ(known, own)).isPresent()))
+        .ifPresent(own ->
+            facts.addHazard(
+                new DeliveryHazard.StraySend(
+                    call.site(),
+                    Value.unknown(),
+                    DeliveryHazard.StraySend.Reason.OTHER_FACTORY,
+                    open.kafka().get(0).begin(),
+                    call.frame().path(),
+                    SpringWording.OTHER_FACTORY)));
   }
 
   /** Each execution has its own fact of a factory, and one helper can create several factories. */

@@ -70,12 +70,11 @@ final class Classifications {
     Map<String, Boolean> retried = new TreeMap<>();
     handler
         .attributes()
-        .forEach(
-            (name, answer) -> {
-              if (name.startsWith(RETRIES)) {
-                retried.put(name.substring(RETRIES.length()), answer.isKnown(true));
-              }
-            });
+        .forEach((name, answer) -> {
+          if (name.startsWith(RETRIES)) {
+            retried.put(name.substring(RETRIES.length()), answer.isKnown(true));
+          }
+        });
     return Optional.of(
         new Handling.Classifier(
             site,

@@ -60,13 +60,8 @@ final class CommitSettings implements CallObserver {
       changedElsewhere |=
           factory.isEmpty()
               || call.frame().entered().stream()
-                  .noneMatch(
-                      method ->
-                          method
-                              .declaration()
-                              .returnType()
-                              .simpleName()
-                              .endsWith("ContainerFactory"));
+                  .noneMatch(method ->
+                      method.declaration().returnType().simpleName().endsWith("ContainerFactory"));
     }
   }
 
@@ -122,10 +117,9 @@ final class CommitSettings implements CallObserver {
         && mode.filter(it -> it.setting().isEmpty()).isPresent()
         && (!configurations.springEnvironment().complete()
             || configurations.springEnvironment().views().stream()
-                .allMatch(
-                    view ->
-                        view.under("spring.kafka.listener").isEmpty()
-                            && view.under("spring.kafka.consumer").isEmpty()));
+                .allMatch(view ->
+                    view.under("spring.kafka.listener").isEmpty()
+                        && view.under("spring.kafka.consumer").isEmpty()));
   }
 
   /** Returns the values of a property in all profiles, if Boot applies them to the container. */

@@ -42,11 +42,8 @@ final class ContainerSetters implements CallObserver {
   private static final Map<String, Condition> TABLE =
       DataTable.lines(ContainerSetters.class, "container-setters.txt").stream()
           .map(line -> List.of(line.split(" +", -1)))
-          .flatMap(
-              words ->
-                  words.stream()
-                      .skip(1)
-                      .map(name -> Map.entry(name, Condition.valueOf(words.get(0)))))
+          .flatMap(words ->
+              words.stream().skip(1).map(name -> Map.entry(name, Condition.valueOf(words.get(0)))))
           .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private enum Condition {
@@ -79,10 +76,9 @@ final class ContainerSetters implements CallObserver {
     boolean ofContainer =
         call.state().objects(receiver, LibraryObject.class).stream()
             .map(object -> object.type().name())
-            .anyMatch(
-                type ->
-                    type.startsWith(SpringTypes.KAFKA + "listener.")
-                        || type.equals(SpringTypes.CONTAINER_FACTORY));
+            .anyMatch(type ->
+                type.startsWith(SpringTypes.KAFKA + "listener.")
+                    || type.equals(SpringTypes.CONTAINER_FACTORY));
     if (ofContainer) {
       Execution at = Execution.of(call);
       String mark = call.method() + " at " + call.site();
@@ -146,12 +142,11 @@ final class ContainerSetters implements CallObserver {
     return !named.isEmpty()
         && named.stream()
             .flatMap(bean -> bean.method().declaration().body().stream())
-            .allMatch(
-                body ->
-                    TreeWalk.find(Expression.Lambda.class, body).findAny().isPresent()
-                        && TreeWalk.find(Expression.Creation.class, body).findAny().isEmpty()
-                        && TreeWalk.find(Expression.Call.class, body)
-                            .allMatch(ContainerSetters::reads));
+            .allMatch(body ->
+                TreeWalk.find(Expression.Lambda.class, body).findAny().isPresent()
+                    && TreeWalk.find(Expression.Creation.class, body).findAny().isEmpty()
+                    && TreeWalk.find(Expression.Call.class, body)
+                        .allMatch(ContainerSetters::reads));
   }
 
   private static boolean reads(Expression.Call call) {
@@ -168,15 +163,13 @@ final class ContainerSetters implements CallObserver {
   Grounds gapsOfInjectedFactories(SpringBeans beans) {
     return Grounds.all(
         beans.typesMentioning("ConcurrentKafkaListenerContainerFactory").stream()
-            .flatMap(
-                type ->
-                    type.find(Expression.Call.class)
-                        .filter(
-                            call ->
-                                LibraryName.CONTAINER_SETTER.matches(call.name())
-                                    && TABLE.get(call.name()) != Condition.HARMLESS
-                                    && !applied.contains(call.site())
-                                    && isOnGivenFactory(call, type)))
+            .flatMap(type ->
+                type.find(Expression.Call.class)
+                    .filter(call ->
+                        LibraryName.CONTAINER_SETTER.matches(call.name())
+                            && TABLE.get(call.name()) != Condition.HARMLESS
+                            && !applied.contains(call.site())
+                            && isOnGivenFactory(call, type)))
             .map(call -> gap(call.site(), call.name() + "()")));
   }
 
@@ -224,14 +217,13 @@ final class ContainerSetters implements CallObserver {
             .map(attribute -> gaps.getOrDefault(attribute, Grounds.NONE));
     Stream<Grounds> ofAnnotation =
         Stream.of("filter", "containerPostProcessor")
-            .flatMap(
-                name ->
-                    container
-                        .annotation()
-                        .member(name)
-                        .filter(value -> !name.equals("filter") || !namesReadingBean(value, beans))
-                        .map(value -> gap(value.site(), "'" + name + "'"))
-                        .stream());
+            .flatMap(name ->
+                container
+                    .annotation()
+                    .member(name)
+                    .filter(value -> !name.equals("filter") || !namesReadingBean(value, beans))
+                    .map(value -> gap(value.site(), "'" + name + "'"))
+                    .stream());
     return Grounds.all(Stream.concat(ofSetters, ofAnnotation))
         .and(recoverer.map(DeadLetters::gapsOf).orElse(Grounds.NONE));
   }

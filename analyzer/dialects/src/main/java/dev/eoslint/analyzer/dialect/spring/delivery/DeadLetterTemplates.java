@@ -84,9 +84,8 @@ public final class DeadLetterTemplates {
   private static boolean overridesSettings(SpringBeans.Bean bean) {
     return bean.method()
         .find(Expression.Creation.class)
-        .anyMatch(
-            made ->
-                made.type().simpleName().equals("KafkaTemplate") && made.arguments().size() > 1);
+        .anyMatch(made ->
+            made.type().simpleName().equals("KafkaTemplate") && made.arguments().size() > 1);
   }
 
   /** Returns the candidates for a container, those with the fewest doubts first. */

@@ -22,16 +22,15 @@ final class DeadLetters {
   static AbstractValue create(Invocation creation) {
     boolean maySkip =
         creation.lastArgument().filter(any -> creation.arguments().size() > 1).stream()
-            .map(
-                resolver ->
-                    creation
-                        .engine()
-                        .run(
-                            resolver,
-                            List.of(),
-                            creation.state().fork(),
-                            creation.frame().elsewhere(),
-                            Engine.Timing.IN_PLACE))
+            .map(resolver ->
+                creation
+                    .engine()
+                    .run(
+                        resolver,
+                        List.of(),
+                        creation.state().fork(),
+                        creation.frame().elsewhere(),
+                        Engine.Timing.IN_PLACE))
             .flatMap(destination -> destination.alternatives().stream())
             .anyMatch(AbstractValue.Null.class::isInstance);
     return creation.newObject(
@@ -50,13 +49,12 @@ final class DeadLetters {
     return recoverer
         .creation()
         .filter(site -> recoverer.attribute(MAY_SKIP).isPresent())
-        .map(
-            site ->
-                Grounds.open(
-                    Grounds.Doubt.LOSS,
-                    site,
-                    "The destination resolver can return null, which skips the failed record.",
-                    "Return a dead-letter topic for every record."))
+        .map(site ->
+            Grounds.open(
+                Grounds.Doubt.LOSS,
+                site,
+                "The destination resolver can return null, which skips the failed record.",
+                "Return a dead-letter topic for every record."))
         .orElse(Grounds.NONE);
   }
 }

@@ -117,9 +117,8 @@ public final class Deliveries {
     Optional<Handling.Recoverer> recoverer =
         handlers
             .object()
-            .flatMap(
-                handler ->
-                    ProjectHandlers.recoverer(handler, handlers.unbounded(), facts.trace(), at));
+            .flatMap(handler ->
+                ProjectHandlers.recoverer(handler, handlers.unbounded(), facts.trace(), at));
     facts.startExecution(Optional.empty());
     Handling handling = facts.trace().handling();
     handling.batch(container.batches());
@@ -212,16 +211,12 @@ public final class Deliveries {
       }
       run.mode()
           .filter(AckMode::isManual)
-          .flatMap(
-              mode ->
-                  run.container()
-                      .autoCommit()
-                      .map(
-                          setting ->
-                              new DeliveryHazard.ManualModeWithAutoCommit(
-                                  setting.site(),
-                                  mode.name(),
-                                  run.container().annotation().site())))
+          .flatMap(mode ->
+              run.container()
+                  .autoCommit()
+                  .map(setting ->
+                      new DeliveryHazard.ManualModeWithAutoCommit(
+                          setting.site(), mode.name(), run.container().annotation().site())))
           .ifPresent(facts::addHazard);
       if (run.trace().has(TracedStep::isWork)) {
         retryTopics.stream()
@@ -248,15 +243,14 @@ public final class Deliveries {
                 .acknowledgment()
                 .filter(parameter -> parameter.annotations().isEmpty())
                 .map(Variable::site);
-    return site.map(
-        place ->
-            new DeliveryHazard.AcknowledgmentMismatch(
-                place,
-                mode.name(),
-                mode.isManual(),
-                mode.setting(),
-                !container.configuredByBoot(),
-                Explanation.NONE));
+    return site.map(place ->
+        new DeliveryHazard.AcknowledgmentMismatch(
+            place,
+            mode.name(),
+            mode.isManual(),
+            mode.setting(),
+            !container.configuredByBoot(),
+            Explanation.NONE));
   }
 
   /**

@@ -101,12 +101,10 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
     setter
         .receiverAttribute(SpringTypes.OWNER_ATTRIBUTE)
         .or(setter::receiver)
-        .ifPresent(
-            owner ->
-                setter
-                    .argument(0)
-                    .ifPresent(
-                        value -> Execution.of(setter).setAttribute(owner, attribute, value)));
+        .ifPresent(owner ->
+            setter
+                .argument(0)
+                .ifPresent(value -> Execution.of(setter).setAttribute(owner, attribute, value)));
   }
 
   @Override
@@ -143,9 +141,8 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
       means.ifPresent(
           known -> attributes.put(MEANS, AbstractValue.known(known.name(), call.site())));
       call.argument(0)
-          .ifPresent(
-              recoverer ->
-                  call.run(recoverer, RecovererOffsets.argumentsOf(call), Engine.Timing.ELSEWHERE));
+          .ifPresent(recoverer ->
+              call.run(recoverer, RecovererOffsets.argumentsOf(call), Engine.Timing.ELSEWHERE));
     } else {
       attributes.putAll(BackOffs.attributes(call));
       if (isBounded(call)) {
@@ -187,11 +184,10 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
     return Optional.of(
         byIsBackOff.getOrDefault(false, List.of()).stream()
             .findFirst()
-            .map(
-                recoverer ->
-                    onlyLogs(recoverer, state).isPresent()
-                        ? FailureHandler.LOGGING_RECOVERER
-                        : FailureHandler.RECOVERER)
+            .map(recoverer ->
+                onlyLogs(recoverer, state).isPresent()
+                    ? FailureHandler.LOGGING_RECOVERER
+                    : FailureHandler.RECOVERER)
             .orElse(
                 BackOffs.givenTo(creation)
                         .map(BackOffs::of)
@@ -209,14 +205,12 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
     return state
         .object(handler, LibraryObject.class)
         .filter(Classifications::dropsOutage)
-        .flatMap(
-            object ->
-                object
-                    .creation()
-                    .map(
-                        site ->
-                            new Delivery.ErrorHandler(
-                                site, FailureHandler.LOGGING_HANDLER, object.type().is(PROCESSOR))))
+        .flatMap(object ->
+            object
+                .creation()
+                .map(site ->
+                    new Delivery.ErrorHandler(
+                        site, FailureHandler.LOGGING_HANDLER, object.type().is(PROCESSOR))))
         .or(() -> describeRetried(handler, state));
   }
 
@@ -224,24 +218,19 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   static Optional<Delivery.ErrorHandler> describeRetried(AbstractValue handler, State state) {
     return state
         .object(handler, LibraryObject.class)
-        .flatMap(
-            object ->
-                object
-                    .attribute(MEANS)
-                    .flatMap(AbstractValue::text)
-                    .map(
-                        means ->
-                            new Delivery.ErrorHandler(
-                                object.creation().orElseThrow(),
-                                FailureHandler.valueOf(means),
-                                object.type().is(PROCESSOR))))
-        .or(
-            () ->
-                onlyLogs(handler, state)
-                    .map(
-                        site ->
-                            new Delivery.ErrorHandler(
-                                site, FailureHandler.LOGGING_HANDLER, false)));
+        .flatMap(object ->
+            object
+                .attribute(MEANS)
+                .flatMap(AbstractValue::text)
+                .map(means ->
+                    new Delivery.ErrorHandler(
+                        object.creation().orElseThrow(),
+                        FailureHandler.valueOf(means),
+                        object.type().is(PROCESSOR))))
+        .or(() ->
+            onlyLogs(handler, state)
+                .map(site ->
+                    new Delivery.ErrorHandler(site, FailureHandler.LOGGING_HANDLER, false)));
   }
 
   /**
@@ -258,14 +247,12 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   private static Optional<Site> onlyLogs(AbstractValue callback, State state) {
     return state
         .object(callback, Closure.class)
-        .filter(
-            closure ->
-                closure.code() instanceof Expression.Lambda lambda
-                    && InertCode.is(lambda.body(), closure.in()))
+        .filter(closure ->
+            closure.code() instanceof Expression.Lambda lambda
+                && InertCode.is(lambda.body(), closure.in()))
         .map(closure -> closure.code().site())
-        .or(
-            () ->
-                state.object(callback, Instance.class).flatMap(object -> onlyLogs(object.type())));
+        .or(() ->
+            state.object(callback, Instance.class).flatMap(object -> onlyLogs(object.type())));
   }
 
   private static Optional<Site> onlyLogs(TypeSymbol type) {

@@ -75,12 +75,11 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
         container
             .retryableTopic()
             .map(MergedAnnotation::site)
-            .or(
-                () ->
-                    settings.property(container, "spring.kafka.retry.topic.enabled").stream()
-                        .filter(property -> property.value().text().equals(Optional.of("true")))
-                        .map(SpringProperty::site)
-                        .findFirst());
+            .or(() ->
+                settings.property(container, "spring.kafka.retry.topic.enabled").stream()
+                    .filter(property -> property.value().text().equals(Optional.of("true")))
+                    .map(SpringProperty::site)
+                    .findFirst());
     if (retryTopics.isPresent() || !beans.endingWith(".RetryTopicConfiguration").isEmpty()) {
       return new Found(
           retryTopics.map(
@@ -112,13 +111,12 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
 
   private Optional<AbstractValue> named(String name, Execution at) {
     return create(beans.named(name), at)
-        .or(
-            () ->
-                Stream.of("KafkaListenerErrorHandler", "ConsumerAwareListenerErrorHandler")
-                    .flatMap(type -> beans.components(type).stream())
-                    .filter(type -> SpringBeans.nameOf(type).equals(name))
-                    .findFirst()
-                    .map(type -> at.engine().singleton(type, at.state())));
+        .or(() ->
+            Stream.of("KafkaListenerErrorHandler", "ConsumerAwareListenerErrorHandler")
+                .flatMap(type -> beans.components(type).stream())
+                .filter(type -> SpringBeans.nameOf(type).equals(name))
+                .findFirst()
+                .map(type -> at.engine().singleton(type, at.state())));
   }
 
   private boolean mayHaveBean() {

@@ -55,11 +55,10 @@ record FailurePaths(Optional<KafkaVersion> version) {
     Optional<LibraryObject> handler = handlers.library(at);
     handler
         .flatMap(Classifications::of)
-        .or(
-            () ->
-                RetryTopics.of(container)
-                    .filter(any -> handlers.usesRetryTopics())
-                    .flatMap(RetryTopics::classifier))
+        .or(() ->
+            RetryTopics.of(container)
+                .filter(any -> handlers.usesRetryTopics())
+                .flatMap(RetryTopics::classifier))
         .ifPresent(handling::classifiesBy);
     if (handlers.usesRetryTopics()) {
       handling.retriesCopies(true);
@@ -79,12 +78,11 @@ record FailurePaths(Optional<KafkaVersion> version) {
       handler
           .flatMap(known -> DeadLetters.of(known, at))
           .flatMap(LibraryObject::creation)
-          .ifPresent(
-              site ->
-                  flow.leavesLossOpen(
-                      site,
-                      "Before Spring Kafka 2.7, the recoverer does not wait for its dead letter.",
-                      "Upgrade Spring Kafka."));
+          .ifPresent(site ->
+              flow.leavesLossOpen(
+                  site,
+                  "Before Spring Kafka 2.7, the recoverer does not wait for its dead letter.",
+                  "Upgrade Spring Kafka."));
     }
   }
 

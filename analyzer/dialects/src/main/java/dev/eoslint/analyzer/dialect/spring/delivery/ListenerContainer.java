@@ -75,10 +75,9 @@ public record ListenerContainer(
     List<Setting> on =
         consumer
             .settings("enable.auto.commit")
-            .filter(
-                setting ->
-                    !setting.conditional()
-                        && setting.value().text().filter("true"::equalsIgnoreCase).isPresent())
+            .filter(setting ->
+                !setting.conditional()
+                    && setting.value().text().filter("true"::equalsIgnoreCase).isPresent())
             .toList();
     return on.size() == consumer.configs().size() ? on.stream().findFirst() : Optional.empty();
   }

@@ -67,19 +67,17 @@ public final class ListenerFlows implements CallObserver {
         call.frame().entered().stream()
             .flatMap(method -> ProxyAnnotations.transactional(method).stream())
             .filter(annotation -> ProxyAnnotations.propagation(annotation).equals("REQUIRES_NEW"))
-            .filter(
-                annotation ->
-                    around
-                        .database()
-                        .filter(database -> database.site().equals(annotation.site()))
-                        .isEmpty())
-            .map(
-                annotation ->
-                    Grounds.open(
-                        Doubt.DUPLICATE,
-                        annotation.site(),
-                        "REQUIRES_NEW may commit this output apart from the offsets.",
-                        "Send in the container's transaction.")));
+            .filter(annotation ->
+                around
+                    .database()
+                    .filter(database -> database.site().equals(annotation.site()))
+                    .isEmpty())
+            .map(annotation ->
+                Grounds.open(
+                    Doubt.DUPLICATE,
+                    annotation.site(),
+                    "REQUIRES_NEW may commit this output apart from the offsets.",
+                    "Send in the container's transaction.")));
   }
 
   /** States what is known before the listener runs. */
@@ -98,17 +96,15 @@ public final class ListenerFlows implements CallObserver {
     Delivery delivery = trace.delivery().orElseThrow();
     List<TracedStep> acknowledgments = trace.steps(Operation.Basic.ACKNOWLEDGE).toList();
     trace
-        .steps(
-            step ->
-                step.is(Operation.Basic.REPOSITION)
-                    && !step.frame().handlesException()
-                    && container.transactional())
-        .forEach(
-            step ->
-                flow.leavesOpen(
-                    step.site(),
-                    "The listener commits or seeks on its own.",
-                    "Leave the offsets to the container."));
+        .steps(step ->
+            step.is(Operation.Basic.REPOSITION)
+                && !step.frame().handlesException()
+                && container.transactional())
+        .forEach(step ->
+            flow.leavesOpen(
+                step.site(),
+                "The listener commits or seeks on its own.",
+                "Leave the offsets to the container."));
     if (delivery.proxyFork().isPresent() && delivery.commit() == Delivery.Commit.ON_RETURN) {
       flow.state(
           Claim.Commit.REGARDLESS_OF_PROCESSING,

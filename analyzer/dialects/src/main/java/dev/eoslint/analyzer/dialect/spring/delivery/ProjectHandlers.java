@@ -71,26 +71,22 @@ final class ProjectHandlers {
     at.state()
         .object(handler, Instance.class)
         .map(Instance::type)
-        .ifPresent(
-            type ->
-                type.declaration().methods().stream()
-                    .filter(method -> ErrorHandlerSemantics.CALLBACKS.contains(method.name()))
-                    .findFirst()
-                    .ifPresent(
-                        method ->
-                            at.engine()
-                                .invoke(
-                                    new MethodSymbol(type, method),
-                                    handler,
-                                    method.parameters().stream()
-                                        .<AbstractValue>map(
-                                            parameter ->
-                                                AbstractValue.ofType(
-                                                    type.resolve(parameter.type())))
-                                        .toList(),
-                                    at.state().fork(),
-                                    frame,
-                                    method.nameSite())));
+        .ifPresent(type ->
+            type.declaration().methods().stream()
+                .filter(method -> ErrorHandlerSemantics.CALLBACKS.contains(method.name()))
+                .findFirst()
+                .ifPresent(method ->
+                    at.engine()
+                        .invoke(
+                            new MethodSymbol(type, method),
+                            handler,
+                            method.parameters().stream()
+                                .<AbstractValue>map(parameter ->
+                                    AbstractValue.ofType(type.resolve(parameter.type())))
+                                .toList(),
+                            at.state().fork(),
+                            frame,
+                            method.nameSite())));
     return recording.roots().stream().skip(before).findFirst();
   }
 }

@@ -39,13 +39,11 @@ public final class ProxyAnnotations {
   public static Optional<MergedAnnotation> async(MethodSymbol method) {
     return find(method, List.of(ASYNC))
         .filter(annotation -> !method.owner().project().filesContaining("EnableAsync").isEmpty())
-        .or(
-            () ->
-                find(method, List.of(BULKHEAD))
-                    .filter(
-                        found ->
-                            constant(found, "type").equals("THREADPOOL")
-                                && method.owner().declaration().site().contains(found.site())));
+        .or(() ->
+            find(method, List.of(BULKHEAD))
+                .filter(found ->
+                    constant(found, "type").equals("THREADPOOL")
+                        && method.owner().declaration().site().contains(found.site())));
   }
 
   /**

@@ -109,13 +109,12 @@ final class RecoveryFixes {
         .offering(
             templates.stream()
                 .filter(template -> !template.ofManager())
-                .map(
-                    template ->
-                        CandidateFix.inJava(
-                            fix,
-                            new RecoveryCode(version, template, /* asBean= */ false, taken)
-                                .recoverer(own),
-                            List.of(template.connects())))
+                .map(template ->
+                    CandidateFix.inJava(
+                        fix,
+                        new RecoveryCode(version, template, /* asBean= */ false, taken)
+                            .recoverer(own),
+                        List.of(template.connects())))
                 .toList());
   }
 
@@ -198,12 +197,11 @@ final class RecoveryFixes {
     return Explanation.ofFix(fix + " Give it a template with the input's brokers and serializers.")
         .offering(
             templates.stream()
-                .map(
-                    template ->
-                        CandidateFix.inJava(
-                            fix,
-                            codeWith(template).errorHandler(container.batches()),
-                            List.of(template.connects(), template.serializes())))
+                .map(template ->
+                    CandidateFix.inJava(
+                        fix,
+                        codeWith(template).errorHandler(container.batches()),
+                        List.of(template.connects(), template.serializes())))
                 .toList());
   }
 

@@ -65,13 +65,12 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
         listener.method().declaration().parameters().stream()
             .filter(
                 parameter -> isOffset(parameter) && isUsedBeyondLogs(parameter, listener.method()))
-            .map(
-                parameter ->
-                    Grounds.open(
-                        Grounds.Doubt.DUPLICATE,
-                        parameter.site(),
-                        "The offset changes on a retry topic, and it is not known whether a key is made of it.",
-                        "Take keys from the content of the record.")));
+            .map(parameter ->
+                Grounds.open(
+                    Grounds.Doubt.DUPLICATE,
+                    parameter.site(),
+                    "The offset changes on a retry topic, and it is not known whether a key is made of it.",
+                    "Take keys from the content of the record.")));
   }
 
   private static boolean isOffset(Variable parameter) {
@@ -84,23 +83,20 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
   private static boolean isUsedBeyondLogs(Variable parameter, MethodSymbol method) {
     return method
         .usesOf(parameter)
-        .anyMatch(
-            use ->
-                method
-                    .find(Expression.Call.class)
-                    .noneMatch(
-                        call ->
-                            Reporting.isReport(call.name()) && call.site().contains(use.site())));
+        .anyMatch(use ->
+            method
+                .find(Expression.Call.class)
+                .noneMatch(
+                    call -> Reporting.isReport(call.name()) && call.site().contains(use.site())));
   }
 
   /** Returns a hazard for each of the topics that {@code other} reads too. */
   Stream<DeliveryHazard> readBy(ListenerContainer other) {
     return names(other)
         .filter(this::contains)
-        .map(
-            topic ->
-                new DeliveryHazard.SecondRetryConsumer(
-                    other.annotation().site(), topic, annotation.site()));
+        .map(topic ->
+            new DeliveryHazard.SecondRetryConsumer(
+                other.annotation().site(), topic, annotation.site()));
   }
 
   private boolean contains(String topic) {
@@ -114,11 +110,10 @@ record RetryTopics(ListenerContainer owner, MergedAnnotation annotation) {
     return suffix.isPresent()
         && names(owner)
             .map(main -> main + suffix.get())
-            .anyMatch(
-                base ->
-                    base.equals(topic)
-                        ? !hasSeveralDelays()
-                        : numbered && base.equals(topic.substring(0, dash)));
+            .anyMatch(base ->
+                base.equals(topic)
+                    ? !hasSeveralDelays()
+                    : numbered && base.equals(topic.substring(0, dash)));
   }
 
   private boolean hasSeveralDelays() {

@@ -38,7 +38,8 @@ final class TransactionalDefaults {
       ContainerCustomizer<Object, Object, ConcurrentMessageListenerContainer<Object, Object>>
           stopWhenFenced() {
         return container -> container.getContainerProperties().setStopContainerWhenFenced(true);
-      }""";
+      }\
+      """;
 
   private record Found(
       Behavior behavior,
@@ -96,16 +97,15 @@ final class TransactionalDefaults {
         .library(at)
         .filter(handler -> !container.batches() && leavesOffsetOfDeadLetter(handler))
         .flatMap(LibraryObject::creation)
-        .ifPresent(
-            site ->
-                found.add(
-                    new Found(
-                        Behavior.LEAVES_RECOVERED_OFFSET,
-                        site,
-                        container,
-                        flow,
-                        facts.trace(),
-                        advice)));
+        .ifPresent(site ->
+            found.add(
+                new Found(
+                    Behavior.LEAVES_RECOVERED_OFFSET,
+                    site,
+                    container,
+                    flow,
+                    facts.trace(),
+                    advice)));
   }
 
   private static boolean leavesOffsetOfDeadLetter(LibraryObject handler) {

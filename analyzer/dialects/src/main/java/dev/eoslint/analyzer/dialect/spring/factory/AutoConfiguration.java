@@ -165,14 +165,11 @@ public final class AutoConfiguration {
               .findFirst()
               .or(() -> BootSettings.producerSite(environment))
               .or(() -> BootSettings.firstSite(environment))
-              .filter(
-                  site ->
-                      beans
-                          .perApplication()
-                          .anyMatch(
-                              own ->
-                                  own.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY))
-                                      .isEmpty()))
+              .filter(site ->
+                  beans
+                      .perApplication()
+                      .anyMatch(own ->
+                          own.candidates(BeanType.raw(SpringTypes.PRODUCER_FACTORY)).isEmpty()))
               .map(site -> client(site, configs));
       producer.ifPresent(fact -> producers.register(fact, Optional.empty()));
     }
@@ -197,14 +194,13 @@ public final class AutoConfiguration {
     AbstractValue.Reference factory = allocate(SpringTypes.DEFAULT_CONSUMER_FACTORY, Map.of(), at);
     boolean first = consumer.isEmpty();
     ClientFact fact =
-        consumer.orElseGet(
-            () ->
-                client(
-                    at.frame().type().declaration().nameSite(),
-                    beans.xml().mayDefineConsumers()
-                        ? List.of(ClientConfig.unknown(ClientRole.CONSUMER))
-                        : withOtherSources(
-                            BootSettings.consumers(configurations.springEnvironment()))));
+        consumer.orElseGet(() ->
+            client(
+                at.frame().type().declaration().nameSite(),
+                beans.xml().mayDefineConsumers()
+                    ? List.of(ClientConfig.unknown(ClientRole.CONSUMER))
+                    : withOtherSources(
+                        BootSettings.consumers(configurations.springEnvironment()))));
     consumer = Optional.of(fact);
     facts.attach(factory.id(), fact);
     boolean isBean = beans.candidates(BeanType.raw(SpringTypes.CONSUMER_FACTORY)).isEmpty();

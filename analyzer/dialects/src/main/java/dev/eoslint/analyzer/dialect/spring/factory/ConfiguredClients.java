@@ -86,22 +86,20 @@ public record ConfiguredClients(
         .flatMap(config -> config.settings().stream())
         .findFirst()
         .map(setting -> AutoConfiguration.client(setting.site(), configs))
-        .ifPresent(
-            application -> {
-              ignored.addTo(application);
-              module.facts().streams().addApplication(application);
-            });
+        .ifPresent(application -> {
+          ignored.addTo(application);
+          module.facts().streams().addApplication(application);
+        });
   }
 
   private Optional<ClientFact> addConsumerFactory(SpringEnvironment environment) {
     Optional<ClientFact> consumer =
         BootSettings.consumerSite(environment)
-            .map(
-                site ->
-                    AutoConfiguration.client(
-                        site,
-                        BootSettings.inTransactionalProfiles(
-                            BootSettings.consumers(environment), environment)));
+            .map(site ->
+                AutoConfiguration.client(
+                    site,
+                    BootSettings.inTransactionalProfiles(
+                        BootSettings.consumers(environment), environment)));
     consumer.map(ConsumerFactoryFact::new).ifPresent(module.facts()::see);
     return consumer;
   }
@@ -123,15 +121,12 @@ public record ConfiguredClients(
   /** Returns configurations whose missing settings belong in {@code file}. */
   private static List<ClientConfig> inFile(String file, List<ClientConfig> configs) {
     return configs.stream()
-        .map(
-            config ->
-                config
-                    .naming()
-                    .map(
-                        boot ->
-                            config.withNaming(
-                                new KeyNaming(file, boot.prefix(), boot.dedicatedKeys())))
-                    .orElse(config))
+        .map(config ->
+            config
+                .naming()
+                .map(boot ->
+                    config.withNaming(new KeyNaming(file, boot.prefix(), boot.dedicatedKeys())))
+                .orElse(config))
         .toList();
   }
 }

@@ -67,16 +67,13 @@ final class Doubts {
     Stream<TypeSymbol> setters =
         beans.typesMentioning(SETTER).stream()
             .filter(type -> Site.libraryOf(type.file().path()).isEmpty())
-            .filter(
-                type ->
-                    type.allSuperTypes()
-                        .noneMatch(
-                            parent ->
-                                parent.simpleName().equals(AutoConfiguration.PRODUCER_CUSTOMIZER)))
-            .filter(
-                type ->
-                    type.declaredMethods(method -> CalledNames.in(method).contains(SETTER))
-                        .anyMatch(isFollowed.negate()));
+            .filter(type ->
+                type.allSuperTypes()
+                    .noneMatch(parent ->
+                        parent.simpleName().equals(AutoConfiguration.PRODUCER_CUSTOMIZER)))
+            .filter(type ->
+                type.declaredMethods(method -> CalledNames.in(method).contains(SETTER))
+                    .anyMatch(isFollowed.negate()));
     return Stream.concat(setters, factory.creation().isInCode() ? Stream.empty() : bypassingBoot())
         .findFirst()
         .flatMap(type -> assuming("'%s' does not supply the prefix".formatted(type.displayName())));
@@ -105,10 +102,9 @@ final class Doubts {
     return Stream.of(
             containing(PROPERTIES),
             containing(List.of(SETTER))
-                .filter(
-                    type ->
-                        mentions(type, List.of("KafkaProperties"))
-                            && !mentions(type, List.of("ProducerFactory"))),
+                .filter(type ->
+                    mentions(type, List.of("KafkaProperties"))
+                        && !mentions(type, List.of("ProducerFactory"))),
             containing(REGISTRARS)
                 .filter(type -> mentions(type, List.of("ProducerFactory", "KafkaTemplate"))),
             Stream.of("KafkaTemplate", "ProducerFactory", "DefaultKafkaProducerFactory")
@@ -127,33 +123,25 @@ final class Doubts {
     }
     Stream<TypeSymbol> around =
         containing(BEGINNINGS)
-            .filter(
-                type ->
-                    type.allSuperTypes()
-                        .map(JavaType::simpleName)
-                        .anyMatch(name -> WRAPPERS.stream().anyMatch(name::endsWith)));
+            .filter(type ->
+                type.allSuperTypes()
+                    .map(JavaType::simpleName)
+                    .anyMatch(name -> WRAPPERS.stream().anyMatch(name::endsWith)));
     Stream<TypeSymbol> withManager =
         frame.entered().stream().filter(Doubts::usesManager).map(MethodSymbol::owner);
     return Stream.concat(around, withManager)
         .findFirst()
-        .flatMap(
-            type ->
-                assuming(
-                    "'%s' begins no transaction around the call".formatted(type.displayName())))
-        .or(
-            () ->
-                containing(
-                        List.of(
-                            "spring.config.name",
-                            "spring.config.location",
-                            "allow-non-transactional"))
-                    .filter(any -> !factory.creation().isInCode())
-                    .findFirst()
-                    .flatMap(
-                        type ->
-                            assuming(
-                                "'%s' does not replace these properties"
-                                    .formatted(type.displayName()))));
+        .flatMap(type ->
+            assuming("'%s' begins no transaction around the call".formatted(type.displayName())))
+        .or(() ->
+            containing(
+                    List.of(
+                        "spring.config.name", "spring.config.location", "allow-non-transactional"))
+                .filter(any -> !factory.creation().isInCode())
+                .findFirst()
+                .flatMap(type ->
+                    assuming(
+                        "'%s' does not replace these properties".formatted(type.displayName()))));
   }
 
   /** A method that hands a transaction manager to other code can have that begin a transaction. */

@@ -57,16 +57,15 @@ record FactorySubclass(TypeSymbol type, Configurations configurations) {
     return keyOf(put).stream()
         .flatMap(MainSetting::namedIn)
         .map(MainSetting::key)
-        .map(
-            key ->
-                new Setting(
-                    key,
-                    WrittenValues.of(put.arguments().get(1), type, configurations::variable),
-                    put.site(),
-                    key,
-                    true,
-                    false,
-                    true));
+        .map(key ->
+            new Setting(
+                key,
+                WrittenValues.of(put.arguments().get(1), type, configurations::variable),
+                put.site(),
+                key,
+                true,
+                false,
+                true));
   }
 
   private static void apply(Setting setting, ClientFact client) {
@@ -85,22 +84,19 @@ record FactorySubclass(TypeSymbol type, Configurations configurations) {
   private Optional<String> keyOf(Expression.Call call) {
     Expression key = call.arguments().get(0);
     return ConstantTexts.of(key, type)
-        .or(
-            () ->
-                key.lastName()
-                    .filter(name -> name.endsWith("_CONFIG"))
-                    .map(name -> name.replace("_CONFIG", "")));
+        .or(() ->
+            key.lastName()
+                .filter(name -> name.endsWith("_CONFIG"))
+                .map(name -> name.replace("_CONFIG", "")));
   }
 
   /** It may copy the settings, set other keys, and hand the result to Spring or Kafka. */
   private boolean leavesMainSettings(Method method) {
     List<Variable> maps =
         Stream.concat(method.parameters().stream(), TreeWalk.find(Variable.class, method))
-            .filter(
-                each ->
-                    each.type().isInferred()
-                        || Stream.of("Map", "Properties")
-                            .anyMatch(each.type().simpleName()::endsWith))
+            .filter(each ->
+                each.type().isInferred()
+                    || Stream.of("Map", "Properties").anyMatch(each.type().simpleName()::endsWith))
             .toList();
     Predicate<Expression> isMap =
         code -> maps.stream().anyMatch(new TypedExpression(code, type)::names);
@@ -122,13 +118,11 @@ record FactorySubclass(TypeSymbol type, Configurations configurations) {
       return keyOf(call).filter(name -> MainSetting.namedIn(name).findAny().isEmpty()).isPresent();
     } else if (isInherited(call)) {
       return call.arguments().stream()
-          .allMatch(
-              each ->
-                  each.simpleName()
-                      .filter(
-                          name ->
-                              isMap.test(each) || new TypedExpression(each, type).field().isEmpty())
-                      .isPresent());
+          .allMatch(each ->
+              each.simpleName()
+                  .filter(
+                      name -> isMap.test(each) || new TypedExpression(each, type).field().isEmpty())
+                  .isPresent());
     }
     return Reporting.isReport(call.name())
         || (call.scope().filter(isMap).isPresent()

@@ -45,17 +45,15 @@ record OuterEntryPoints(SpringBeans beans) {
       return Stream.empty();
     }
     return beans.typesMentioning(service.declaration().name()).stream()
-        .filter(
-            type ->
-                type.isConcreteClass()
-                    && type.superClass().isEmpty()
-                    && type.lineage().stream().noneMatch(OuterEntryPoints::mentionsTransactions))
+        .filter(type ->
+            type.isConcreteClass()
+                && type.superClass().isEmpty()
+                && type.lineage().stream().noneMatch(OuterEntryPoints::mentionsTransactions))
         .flatMap(TypeSymbol::declaredMethods)
-        .filter(
-            caller ->
-                annotationsOn(caller).findAny().isPresent()
-                    && isPlain(caller)
-                    && calls(caller, service))
+        .filter(caller ->
+            annotationsOn(caller).findAny().isPresent()
+                && isPlain(caller)
+                && calls(caller, service))
         .flatMap(OuterEntryPoints::annotationsOn);
   }
 
@@ -67,14 +65,13 @@ record OuterEntryPoints(SpringBeans beans) {
   private static boolean isPlain(MethodSymbol caller) {
     return caller
         .annotationsWithOwner()
-        .allMatch(
-            each ->
-                LibraryName.ENTRY_POINT_ANNOTATION.matches(each.simpleName())
-                    || each.simpleName().endsWith("Controller")
-                    || caller
-                        .owner()
-                        .annotationTypes(List.of(each))
-                        .anyMatch(name -> NEUTRAL.stream().anyMatch(name::startsWith)));
+        .allMatch(each ->
+            LibraryName.ENTRY_POINT_ANNOTATION.matches(each.simpleName())
+                || each.simpleName().endsWith("Controller")
+                || caller
+                    .owner()
+                    .annotationTypes(List.of(each))
+                    .anyMatch(name -> NEUTRAL.stream().anyMatch(name::startsWith)));
   }
 
   /**
@@ -83,30 +80,23 @@ record OuterEntryPoints(SpringBeans beans) {
   private static boolean calls(MethodSymbol caller, MethodSymbol service) {
     return caller
         .find(Expression.Call.class)
-        .filter(
-            call ->
-                caller.part(call).mayCall(service)
-                    && caller.part(call).callees().only().isPresent())
+        .filter(call ->
+            caller.part(call).mayCall(service) && caller.part(call).callees().only().isPresent())
         .filter(call -> call.arguments().stream().noneMatch(Expression.Literal.class::isInstance))
-        .filter(
-            call ->
-                Stream.<Expression>concat(
-                        caller.find(Expression.Lambda.class),
-                        caller
-                            .find(Expression.Creation.class)
-                            .filter(made -> made.body().isPresent()))
-                    .noneMatch(code -> code.site().contains(call.site())))
-        .flatMap(
-            call ->
-                caller
-                    .part(call)
-                    .receiver()
-                    .flatMap(TypedExpression::ownField)
-                    .flatMap(field -> field.type().symbol())
-                    .stream())
-        .anyMatch(
-            type ->
-                type.equals(service.owner())
-                    || type.project().subtypesOf(type).toList().equals(List.of(service.owner())));
+        .filter(call ->
+            Stream.<Expression>concat(
+                    caller.find(Expression.Lambda.class),
+                    caller.find(Expression.Creation.class).filter(made -> made.body().isPresent()))
+                .noneMatch(code -> code.site().contains(call.site())))
+        .flatMap(call ->
+            caller
+                .part(call)
+                .receiver()
+                .flatMap(TypedExpression::ownField)
+                .flatMap(field -> field.type().symbol())
+                .stream())
+        .anyMatch(type ->
+            type.equals(service.owner())
+                || type.project().subtypesOf(type).toList().equals(List.of(service.owner())));
   }
 }

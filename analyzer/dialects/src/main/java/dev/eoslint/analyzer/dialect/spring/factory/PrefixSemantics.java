@@ -53,10 +53,9 @@ public record PrefixSemantics(ProducerFactories factories, FactCollector facts)
       }
       case "setProducerPerConsumerPartition" ->
           usage(call)
-              .ifPresent(
-                  usage ->
-                      usage.setProducerPerPartition(
-                          call.argument(0).filter(flag -> flag.isKnown(true)).isPresent()));
+              .ifPresent(usage ->
+                  usage.setProducerPerPartition(
+                      call.argument(0).filter(flag -> flag.isKnown(true)).isPresent()));
       case ContainerModes.EOS_MODE, ContainerModes.SUB_BATCHES -> setMode(call);
       case "send", "sendDefault", "executeInTransaction" -> {
         if (SpringTypes.isTemplate(call.typeName())) {
@@ -70,12 +69,10 @@ public record PrefixSemantics(ProducerFactories factories, FactCollector facts)
   private void setMode(Invocation setter) {
     setter
         .receiverAttribute(SpringTypes.OWNER_ATTRIBUTE)
-        .ifPresent(
-            factory -> {
-              Execution.of(setter)
-                  .setAttribute(factory, setter.method(), setter.argumentOrOpaque(0));
-              factories.addAttributedMode(setter.site());
-            });
+        .ifPresent(factory -> {
+          Execution.of(setter).setAttribute(factory, setter.method(), setter.argumentOrOpaque(0));
+          factories.addAttributedMode(setter.site());
+        });
   }
 
   private void setPrefix(Invocation setter) {

@@ -116,13 +116,12 @@ public final class ProducerFactories {
   /** Returns whether {@code factory} has a prefix on every path and in every profile. */
   boolean isTransactional(ClientFact factory) {
     return factory.configs().stream()
-        .allMatch(
-            config ->
-                config
-                    .lastSetting(TRANSACTIONAL_ID)
-                    .filter(id -> !id.conditional())
-                    .filter(id -> isPresent(id.value()))
-                    .isPresent());
+        .allMatch(config ->
+            config
+                .lastSetting(TRANSACTIONAL_ID)
+                .filter(id -> !id.conditional())
+                .filter(id -> isPresent(id.value()))
+                .isPresent());
   }
 
   private static boolean isPresent(Value prefix) {
@@ -149,14 +148,12 @@ public final class ProducerFactories {
     boolean onlyInStages =
         !with.isEmpty()
             && with.stream()
-                .allMatch(
-                    config ->
-                        config
-                            .profile()
-                            .filter(
-                                name ->
-                                    Environments.isStage(name) && !Environments.isProduction(name))
-                            .isPresent());
+                .allMatch(config ->
+                    config
+                        .profile()
+                        .filter(
+                            name -> Environments.isStage(name) && !Environments.isProduction(name))
+                        .isPresent());
     return factory.configs().stream()
         .filter(config -> onlyInStages && !unattributedPrefix)
         .filter(config -> config.complete() && !with.contains(config))

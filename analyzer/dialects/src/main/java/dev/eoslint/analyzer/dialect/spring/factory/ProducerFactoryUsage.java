@@ -124,11 +124,10 @@ public final class ProducerFactoryUsage {
     if (ownOfManager) {
       used.addAll(own);
     }
-    used.replaceAll(
-        prefix ->
-            onlyByPartition
-                ? ListenerIds.withPartition(prefix, fencing, proven)
-                : prefix.with(fencing));
+    used.replaceAll(prefix ->
+        onlyByPartition
+            ? ListenerIds.withPartition(prefix, fencing, proven)
+            : prefix.with(fencing));
     used.addAll(templatePrefixes);
     if (used.isEmpty() || unknownTemplates || initiators.contains(Initiator.TEMPLATE)) {
       own.forEach(prefix -> used.add(ownOfManager ? prefix.with(fencing) : prefix));

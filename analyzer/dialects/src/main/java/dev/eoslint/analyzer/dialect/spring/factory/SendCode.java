@@ -35,15 +35,17 @@ record SendCode(Expression.Call call, MethodSymbol method) {
     String form =
         isStatement()
             ? """
-              if (%s.inTransaction()) {
-                %s.%s;
-              } else {
-                %s
-              }"""
+            if (%s.inTransaction()) {
+              %s.%s;
+            } else {
+              %s
+            }\
+            """
             : """
-              (%s.inTransaction()
-                  ? %s.%s
-                  : %s)""";
+            (%s.inTransaction()
+                ? %s.%s
+                : %s)\
+            """;
     return CandidateFix.inJava(
         text,
         form.formatted(template(), template(), send(), wrapped()),

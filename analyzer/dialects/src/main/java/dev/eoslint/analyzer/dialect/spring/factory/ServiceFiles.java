@@ -58,12 +58,11 @@ record ServiceFiles(Map<SourceFile, ConfigFile> files) {
    */
   private List<ConfigFile> renamed(String stem, String name) {
     List<ConfigFile> renamed = new ArrayList<>();
-    files.forEach(
-        (file, content) -> {
-          if (stem(file.path()).equals(stem) || file.path().startsWith(stem + "-")) {
-            renamed.add(content.renamed(name + file.path().substring(stem.length())));
-          }
-        });
+    files.forEach((file, content) -> {
+      if (stem(file.path()).equals(stem) || file.path().startsWith(stem + "-")) {
+        renamed.add(content.renamed(name + file.path().substring(stem.length())));
+      }
+    });
     return renamed;
   }
 

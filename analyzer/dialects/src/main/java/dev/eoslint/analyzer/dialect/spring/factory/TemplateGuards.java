@@ -26,14 +26,12 @@ record TemplateGuards(SpringBeans beans) {
   boolean allowNonTransactional() {
     return beans.typesMentioning(ALLOW).stream()
         .flatMap(type -> uses(ALLOW, type.declaration()))
-        .anyMatch(
-            use ->
-                !(use instanceof Expression.Call call
-                    && call.arguments().stream()
-                        .allMatch(
-                            flag ->
-                                flag instanceof Expression.Literal literal
-                                    && literal.text().equals("false"))));
+        .anyMatch(use ->
+            !(use instanceof Expression.Call call
+                && call.arguments().stream()
+                    .allMatch(flag ->
+                        flag instanceof Expression.Literal literal
+                            && literal.text().equals("false"))));
   }
 
   /**
@@ -51,11 +49,10 @@ record TemplateGuards(SpringBeans beans) {
 
   private boolean isAsked(String query, BiPredicate<Site, TypeSymbol> matters) {
     return beans.typesMentioning(query).stream()
-        .anyMatch(
-            type ->
-                uses(query, type.declaration())
-                    .map(Expression::site)
-                    .anyMatch(asked -> !isOnlyLogged(asked, type) && matters.test(asked, type)));
+        .anyMatch(type ->
+            uses(query, type.declaration())
+                .map(Expression::site)
+                .anyMatch(asked -> !isOnlyLogged(asked, type) && matters.test(asked, type)));
   }
 
   private static Stream<Expression> uses(String method, TypeDeclaration type) {
@@ -70,13 +67,11 @@ record TemplateGuards(SpringBeans beans) {
   private static boolean reaches(String query, Site asked, TypeSymbol type, Frame frame) {
     return frame.entered().stream().anyMatch(method -> method.declaration().site().contains(asked))
         || type.declaredMethods(method -> method.site().contains(asked))
-            .allMatch(
-                method ->
-                    Collections.disjoint(CalledNames.in(method.declaration()), SENDS)
-                        && (!OF_THREAD.contains(query)
-                            || method.returnType().simpleName().equalsIgnoreCase("boolean")
-                            || frame.entered().stream()
-                                .anyMatch(caller -> caller.mayCall(method))));
+            .allMatch(method ->
+                Collections.disjoint(CalledNames.in(method.declaration()), SENDS)
+                    && (!OF_THREAD.contains(query)
+                        || method.returnType().simpleName().equalsIgnoreCase("boolean")
+                        || frame.entered().stream().anyMatch(caller -> caller.mayCall(method))));
   }
 
   private static boolean isOnlyLogged(Site asked, TypeSymbol symbol) {

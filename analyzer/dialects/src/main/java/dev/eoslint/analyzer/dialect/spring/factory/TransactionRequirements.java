@@ -108,9 +108,8 @@ public final class TransactionRequirements implements CallObserver {
   private void noteHandedOn(Invocation call) {
     if (!call.arguments().isEmpty() && HARMLESS.stream().noneMatch(call.typeName()::startsWith)) {
       call.arguments().stream()
-          .filter(
-              argument ->
-                  Execution.of(call).attribute(argument, SpringTypes.FACTORY_ATTRIBUTE).isEmpty())
+          .filter(argument ->
+              Execution.of(call).attribute(argument, SpringTypes.FACTORY_ATTRIBUTE).isEmpty())
           .flatMap(argument -> factories.of(argument, Execution.of(call)).stream())
           .forEach(factory -> factories.usage(factory).markHandedOn());
     }
@@ -120,25 +119,23 @@ public final class TransactionRequirements implements CallObserver {
     return holder
         .filter(value -> !mayServeAnotherApplication(call.frame()))
         .flatMap(value -> factories.of(value, Execution.of(call)))
-        .map(
-            factory ->
-                new Use(
-                    factory,
-                    call.site(),
-                    call.frame(),
-                    operation,
-                    module.facts().trace().isWrapped(call.site(), call.frame())));
+        .map(factory ->
+            new Use(
+                factory,
+                call.site(),
+                call.frame(),
+                operation,
+                module.facts().trace().isWrapped(call.site(), call.frame())));
   }
 
   /** A method of a shared class that neither this application nor Spring calls. */
   private boolean mayServeAnotherApplication(Frame frame) {
     return frame.entered().stream()
         .limit(1)
-        .filter(
-            root ->
-                root.declaration().annotations().stream()
-                    .map(Annotation::simpleName)
-                    .allMatch("Override"::equals))
+        .filter(root ->
+            root.declaration().annotations().stream()
+                .map(Annotation::simpleName)
+                .allMatch("Override"::equals))
         .map(root -> module.modules().owning(root.owner().file().path()))
         .anyMatch(owner -> !module.unit().members().contains(owner));
   }
@@ -209,10 +206,9 @@ public final class TransactionRequirements implements CallObserver {
       return !conditions.isEmpty();
     }
     return sends.stream()
-        .filter(
-            send ->
-                send.factory().isSameClient(transaction.factory())
-                    && Transactions.around(send.frame()).kafka().isEmpty())
+        .filter(send ->
+            send.factory().isSameClient(transaction.factory())
+                && Transactions.around(send.frame()).kafka().isEmpty())
         .flatMap(send -> send.frame().entered().stream())
         .anyMatch(method -> conditions.stream().anyMatch(method.declaration().site()::contains));
   }
@@ -230,20 +226,18 @@ public final class TransactionRequirements implements CallObserver {
         .filter(prefix -> enabled && !excluded && beans.named("kafkaTransactionManager").isEmpty())
         .filter(prefix -> !prefix.value().display().equals("false"))
         // A profile that sets the prefix may be that of another application in the module.
-        .filter(
-            prefix ->
-                beans.applications().all().size() < 2
-                    || views().allMatch(view -> view.find(BootSettings.PREFIX).isPresent()))
-        .map(
-            prefix ->
-                new DeliveryHazard.FactoryWithoutPrefix(
-                    /* site= */ factory.creation(),
-                    "Spring Boot's KafkaTransactionManager",
-                    /* configuration= */ prefix.site(),
-                    /* overridable= */ false,
-                    "Pass %s to setTransactionIdPrefix(): Spring Boot applies it only to its own factory."
-                        .formatted(BootSettings.PREFIX),
-                    doubt));
+        .filter(prefix ->
+            beans.applications().all().size() < 2
+                || views().allMatch(view -> view.find(BootSettings.PREFIX).isPresent()))
+        .map(prefix ->
+            new DeliveryHazard.FactoryWithoutPrefix(
+                /* site= */ factory.creation(),
+                "Spring Boot's KafkaTransactionManager",
+                /* configuration= */ prefix.site(),
+                /* overridable= */ false,
+                "Pass %s to setTransactionIdPrefix(): Spring Boot applies it only to its own factory."
+                    .formatted(BootSettings.PREFIX),
+                doubt));
   }
 
   private static DeliveryHazard.FactoryWithoutPrefix withoutPrefix(
@@ -302,23 +296,21 @@ public final class TransactionRequirements implements CallObserver {
         doubts
             .aboutTemplate(send.frame())
             .or(() -> doubts.aboutTransaction(send.factory(), send.frame(), send.wrapped()))
-            .or(
-                () ->
-                    Optional.of("This assumes that the conditions of the producer factory hold.")
-                        .filter(any -> isConditional(send.factory())));
+            .or(() ->
+                Optional.of("This assumes that the conditions of the producer factory hold.")
+                    .filter(any -> isConditional(send.factory())));
     return callerOf(send)
-        .map(
-            caller -> {
-              Explanation advice = adviceAt(send);
-              return new DeliveryHazard.SendWithoutTransaction(
-                  send.site(),
-                  caller.site(),
-                  advice.fix().orElseThrow(),
-                  send.frame().path(),
-                  advice,
-                  doubt,
-                  !module.configurations().springEnvironment().complete());
-            });
+        .map(caller -> {
+          Explanation advice = adviceAt(send);
+          return new DeliveryHazard.SendWithoutTransaction(
+              send.site(),
+              caller.site(),
+              advice.fix().orElseThrow(),
+              send.frame().path(),
+              advice,
+              doubt,
+              !module.configurations().springEnvironment().complete());
+        });
   }
 
   private Optional<Caller> callerOf(Use send) {
@@ -328,15 +320,12 @@ public final class TransactionRequirements implements CallObserver {
       return listener
           .get()
           .container()
-          .filter(
-              container ->
-                  containers.unclear().isEmpty()
-                      && container.creation().filter(containers::isManaged).isEmpty())
-          .map(
-              container ->
-                  new Caller(
-                      container.maker().orElse(listener.get().entry()),
-                      Optional.of(container.fix())));
+          .filter(container ->
+              containers.unclear().isEmpty()
+                  && container.creation().filter(containers::isManaged).isEmpty())
+          .map(container ->
+              new Caller(
+                  container.maker().orElse(listener.get().entry()), Optional.of(container.fix())));
     }
     return send.frame().entered().stream()
         .limit(1)
@@ -367,10 +356,9 @@ public final class TransactionRequirements implements CallObserver {
             : "Send inside executeInTransaction().";
     String fix =
         containerFix
-            .map(
-                ofContainer ->
-                    ofContainer
-                        + ". For other callers, send inside executeInTransaction() if inTransaction() is false.")
+            .map(ofContainer ->
+                ofContainer
+                    + ". For other callers, send inside executeInTransaction() if inTransaction() is false.")
             .orElse(forEntry);
     return Explanation.ofFix(fix)
         .offering(

@@ -172,17 +172,16 @@ public record ContainerSemantics(FactCollector facts) implements LibrarySemantic
     return invocation
         .state()
         .attribute(factory, PROPERTIES)
-        .orElseGet(
-            () -> {
-              AbstractValue properties =
-                  unmanaged(
-                      SpringTypes.CONTAINER_PROPERTIES,
-                      Optional.of(invocation.site()),
-                      Map.of(OWNER, factory),
-                      invocation.state());
-              set(factory, PROPERTIES, properties, invocation);
-              return properties;
-            });
+        .orElseGet(() -> {
+          AbstractValue properties =
+              unmanaged(
+                  SpringTypes.CONTAINER_PROPERTIES,
+                  Optional.of(invocation.site()),
+                  Map.of(OWNER, factory),
+                  invocation.state());
+          set(factory, PROPERTIES, properties, invocation);
+          return properties;
+        });
   }
 
   private Optional<AbstractValue> onProperties(Invocation invocation) {

@@ -226,10 +226,9 @@ public final class ContainersInCode implements LibrarySemantics {
           .describe(
               draft,
               draft.listeners.stream()
-                  .map(
-                      code ->
-                          new ListenerInCode(
-                              container, code, consumer, draft.transactional, draft.producer))
+                  .map(code ->
+                      new ListenerInCode(
+                          container, code, consumer, draft.transactional, draft.producer))
                   .toList());
     }
   }
@@ -269,9 +268,8 @@ public final class ContainersInCode implements LibrarySemantics {
     Optional<Site> source = draft.factory.map(ClientFact::creation);
     if (draft.transactional
         && drafts.values().stream()
-            .noneMatch(
-                seen ->
-                    seen.transactional && seen.factory.map(ClientFact::creation).equals(source))) {
+            .noneMatch(seen ->
+                seen.transactional && seen.factory.map(ClientFact::creation).equals(source))) {
       factory.onlyObject().ifPresent(id -> drafts.put(new Key(facts.execution(), id), draft));
     }
     return draft;
@@ -289,15 +287,14 @@ public final class ContainersInCode implements LibrarySemantics {
       draft
           .consumer
           .filter(consumer -> draft.transactional && !shown.contains(consumer.creation()))
-          .ifPresent(
-              consumer -> {
-                Site producer =
-                    draft.producer.map(ClientFact::creation).or(() -> draft.creation).orElseThrow();
-                facts.see(
-                    AssumedPipeline.class,
-                    model ->
-                        new AssumedPipeline(model.consumer(consumer), producer, draft.mayBeUnused));
-              });
+          .ifPresent(consumer -> {
+            Site producer =
+                draft.producer.map(ClientFact::creation).or(() -> draft.creation).orElseThrow();
+            facts.see(
+                AssumedPipeline.class,
+                model ->
+                    new AssumedPipeline(model.consumer(consumer), producer, draft.mayBeUnused));
+          });
     }
   }
 
@@ -309,17 +306,16 @@ public final class ContainersInCode implements LibrarySemantics {
         .flatMap(draft -> draft.consumer.stream())
         .forEach(facts::addConsumer);
     assumePipelines();
-    registrations.forEach(
-        (site, targets) -> {
-          if (targets.stream().noneMatch(Draft::isFollowed)) {
-            facts.addGap(
-                new CoverageGap(
-                    site,
-                    CoverageGap.Kind.UNRESOLVED_FACTORY,
-                    "A listener that is registered in code was not checked against its container.",
-                    "Declare it with @KafkaListener, or review its container manually."));
-          }
-        });
+    registrations.forEach((site, targets) -> {
+      if (targets.stream().noneMatch(Draft::isFollowed)) {
+        facts.addGap(
+            new CoverageGap(
+                site,
+                CoverageGap.Kind.UNRESOLVED_FACTORY,
+                "A listener that is registered in code was not checked against its container.",
+                "Declare it with @KafkaListener, or review its container manually."));
+      }
+    });
   }
 
   /**
@@ -327,18 +323,15 @@ public final class ContainersInCode implements LibrarySemantics {
    * unknown.
    */
   private void addReplies(Draft draft) {
-    draft.creation.ifPresent(
-        site -> {
-          facts.see(new ReplyContainer(site));
-          if (draft.consumer.isEmpty()) {
-            ClientFact unknown =
-                new ClientFact(
-                    site,
-                    Framework.SPRING_KAFKA,
-                    List.of(ClientConfig.unknown(ClientRole.CONSUMER)));
-            draft.consumer = Optional.of(consumers.of(unknown, draft.overrides, draft.topics));
-          }
-        });
+    draft.creation.ifPresent(site -> {
+      facts.see(new ReplyContainer(site));
+      if (draft.consumer.isEmpty()) {
+        ClientFact unknown =
+            new ClientFact(
+                site, Framework.SPRING_KAFKA, List.of(ClientConfig.unknown(ClientRole.CONSUMER)));
+        draft.consumer = Optional.of(consumers.of(unknown, draft.overrides, draft.topics));
+      }
+    });
   }
 
   private AbstractValue allocate(String type, Draft draft, Invocation call) {
@@ -353,11 +346,10 @@ public final class ContainersInCode implements LibrarySemantics {
 
   private static List<Value> topicsIn(Invocation call) {
     return call.arguments().stream()
-        .flatMap(
-            each ->
-                Sequences.fixed(each, call.state()).isEmpty()
-                    ? Stream.of(each)
-                    : Sequences.fixed(each, call.state()).stream())
+        .flatMap(each ->
+            Sequences.fixed(each, call.state()).isEmpty()
+                ? Stream.of(each)
+                : Sequences.fixed(each, call.state()).stream())
         .map(AbstractValue::asValue)
         .toList();
   }
@@ -366,12 +358,11 @@ public final class ContainersInCode implements LibrarySemantics {
     return state
         .object(listener, HeapObject.Closure.class)
         .map(closure -> closure.code().site())
-        .or(
-            () ->
-                state
-                    .object(listener, HeapObject.Instance.class)
-                    .map(HeapObject.Instance::type)
-                    .or(() -> listener.typeIfOpaque().flatMap(JavaType::symbol))
-                    .map(type -> type.declaration().site()));
+        .or(() ->
+            state
+                .object(listener, HeapObject.Instance.class)
+                .map(HeapObject.Instance::type)
+                .or(() -> listener.typeIfOpaque().flatMap(JavaType::symbol))
+                .map(type -> type.declaration().site()));
   }
 }

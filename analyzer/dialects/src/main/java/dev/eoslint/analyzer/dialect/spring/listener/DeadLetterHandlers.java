@@ -40,12 +40,8 @@ record DeadLetterHandlers(SpringBeans beans) {
     Site site = handler.annotation().site();
     return handler
         .retryableTopic()
-        .flatMap(
-            retries ->
-                retries
-                    .member("dltTopicSuffix")
-                    .map(AnnotationValue::text)
-                    .orElse(Optional.of("-dlt")))
+        .flatMap(retries ->
+            retries.member("dltTopicSuffix").map(AnnotationValue::text).orElse(Optional.of("-dlt")))
         .filter(suffix -> !suffix.contains("{"))
         .flatMap(suffix -> topic.text().map(name -> Value.known(name + suffix, site)))
         .orElseGet(() -> Value.unknown(site));
@@ -59,22 +55,20 @@ record DeadLetterHandlers(SpringBeans beans) {
       return Stream.empty();
     }
     return MergedAnnotations.methodsOf(listener.bean()).stream()
-        .flatMap(
-            method ->
-                MergedAnnotations.on(method, ANNOTATION).stream()
-                    .map(mark -> handler(listener.bean(), method, mark.site(), listener)));
+        .flatMap(method ->
+            MergedAnnotations.on(method, ANNOTATION).stream()
+                .map(mark -> handler(listener.bean(), method, mark.site(), listener)));
   }
 
   private Stream<Listener> configured(Listener listener) {
     return beans.endingWith(".RetryTopicConfiguration").stream()
         .map(SpringBeans.Bean::method)
         .filter(maker -> !CalledNames.in(maker.declaration()).contains("doNotConfigureDlt"))
-        .flatMap(
-            maker ->
-                maker
-                    .find(Expression.Call.class)
-                    .filter(call -> call.name().equals("dltHandlerMethod"))
-                    .flatMap(call -> named(call.arguments(), maker, listener)));
+        .flatMap(maker ->
+            maker
+                .find(Expression.Call.class)
+                .filter(call -> call.name().equals("dltHandlerMethod"))
+                .flatMap(call -> named(call.arguments(), maker, listener)));
   }
 
   /** The bean and its method are given directly, or in an {@code EndpointHandlerMethod}. */
@@ -85,21 +79,14 @@ record DeadLetterHandlers(SpringBeans beans) {
     }
     return new AnnotationValue(arguments.get(1), maker.owner())
         .text().stream()
-            .flatMap(
-                name ->
-                    beans.typesMentioning(name).stream()
-                        .filter(type -> isMeant(type, arguments.get(0), maker))
-                        .flatMap(
-                            type ->
-                                MergedAnnotations.methodsOf(type).stream()
-                                    .filter(method -> method.declaration().name().equals(name))
-                                    .map(
-                                        method ->
-                                            handler(
-                                                type,
-                                                method,
-                                                method.declaration().nameSite(),
-                                                listener))));
+            .flatMap(name ->
+                beans.typesMentioning(name).stream()
+                    .filter(type -> isMeant(type, arguments.get(0), maker))
+                    .flatMap(type ->
+                        MergedAnnotations.methodsOf(type).stream()
+                            .filter(method -> method.declaration().name().equals(name))
+                            .map(method ->
+                                handler(type, method, method.declaration().nameSite(), listener))));
   }
 
   /** A bean is given by its name, by its class, or as a parameter or field. */
@@ -107,11 +94,10 @@ record DeadLetterHandlers(SpringBeans beans) {
     AnnotationValue written = new AnnotationValue(bean, maker.owner());
     return written
             .text()
-            .filter(
-                name ->
-                    SpringBeans.nameOf(type).equals(name)
-                        || beans.named(name).stream()
-                            .anyMatch(each -> each.type().is(type.qualifiedName())))
+            .filter(name ->
+                SpringBeans.nameOf(type).equals(name)
+                    || beans.named(name).stream()
+                        .anyMatch(each -> each.type().is(type.qualifiedName())))
             .isPresent()
         || written.className().filter(type.qualifiedName()::equals).isPresent()
         || maker

@@ -92,11 +92,8 @@ final class ListenerConsumers {
     }
     topics(listener.annotation()).stream()
         .flatMap(topic -> topicNames(topic, at))
-        .map(
-            topic ->
-                listener.retried().isPresent()
-                    ? DeadLetterHandlers.topicOf(listener, topic)
-                    : topic)
+        .map(topic ->
+            listener.retried().isPresent() ? DeadLetterHandlers.topicOf(listener, topic) : topic)
         .forEach(consumer::addTopic);
     listener.annotation().elements("topicPattern").stream()
         .map(pattern -> resolve(pattern, at))
@@ -163,11 +160,10 @@ final class ListenerConsumers {
         at.attribute(container.factory(), ContainerSemantics.CONSUMERS).orElse(container.factory());
     return new UnreadSetup(listener.method().owner().project())
         .of(unknown, UnreadInput.Kind.CONSUMER_SETUP, place)
-        .or(
-            () ->
-                container
-                    .factoryName()
-                    .map(name -> new UnreadInput(place, UnreadInput.Kind.CONTAINER_FACTORY, name)));
+        .or(() ->
+            container
+                .factoryName()
+                .map(name -> new UnreadInput(place, UnreadInput.Kind.CONTAINER_FACTORY, name)));
   }
 
   private List<ClientConfig> ownProfiles(List<ClientConfig> configs, Listener listener) {
@@ -190,13 +186,12 @@ final class ListenerConsumers {
       ListenerContainers.Container container, Execution at) {
     return at.attribute(container.factory(), ContainerSemantics.LOST_PROPERTIES).stream()
         .flatMap(map -> Overrides.of(map, at.state()).settings().stream())
-        .map(
-            setting ->
-                new IgnoredSetting(
-                    setting,
-                    "A container factory does not pass its consumer properties on to its"
-                        + " containers.",
-                    true))
+        .map(setting ->
+            new IgnoredSetting(
+                setting,
+                "A container factory does not pass its consumer properties on to its"
+                    + " containers.",
+                true))
         .toList();
   }
 

@@ -112,24 +112,19 @@ record ListenerContainers(
         manager,
         listener
             .takesBatches(at.state(), at.frame(), at.engine())
-            .or(
-                () ->
-                    at.attribute(factory, ContainerSemantics.BATCH)
-                        .map(batch -> batch.isKnown(true)))
-            .orElseGet(
-                () ->
-                    configured
-                        && BootSettings.listensInBatches(
-                            module.configurations().springEnvironment())),
+            .or(() ->
+                at.attribute(factory, ContainerSemantics.BATCH).map(batch -> batch.isKnown(true)))
+            .orElseGet(() ->
+                configured
+                    && BootSettings.listensInBatches(module.configurations().springEnvironment())),
         at.state()
             .object(factory, LibraryObject.class)
             .filter(known -> unmanaged)
-            .map(
-                known ->
-                    new ContainerFact(
-                        bean.map(SpringBeans.Bean::site),
-                        known.creation(),
-                        managerFix(listener, configured))),
+            .map(known ->
+                new ContainerFact(
+                    bean.map(SpringBeans.Bean::site),
+                    known.creation(),
+                    managerFix(listener, configured))),
         plainInSources,
         boots ? bypassedSettings(at) : List.of());
   }
@@ -137,9 +132,8 @@ record ListenerContainers(
   /** Returns the Kafka transaction manager that a factory gives to its containers. */
   Optional<AbstractValue> managerOf(AbstractValue factory, Execution at) {
     return at.attribute(factory, ContainerSemantics.MANAGER)
-        .or(
-            () ->
-                at.attribute(factory, ContainerSemantics.BOOT).flatMap(any -> managerFromBoot(at)))
+        .or(() ->
+            at.attribute(factory, ContainerSemantics.BOOT).flatMap(any -> managerFromBoot(at)))
         .filter(value -> SpringTypes.isKafkaAware(value, at.state()));
   }
 
@@ -191,12 +185,11 @@ record ListenerContainers(
             SpringBeans.visibleFrom(
                 listener.method().owner(),
                 factoryName(listener, at).map(beans::named).orElseGet(List::of)))
-        .filter(
-            bean ->
-                bean.type().simpleName().equals(SHARE_FACTORY)
-                    || bean.method()
-                        .find(Expression.Creation.class)
-                        .anyMatch(made -> made.type().simpleName().equals(SHARE_FACTORY)))
+        .filter(bean ->
+            bean.type().simpleName().equals(SHARE_FACTORY)
+                || bean.method()
+                    .find(Expression.Creation.class)
+                    .anyMatch(made -> made.type().simpleName().equals(SHARE_FACTORY)))
         .isPresent();
   }
 
@@ -206,13 +199,12 @@ record ListenerContainers(
     }
     return listener
         .text("containerFactory", at.state(), at.frame(), at.engine())
-        .flatMap(
-            text ->
-                module
-                    .configurations()
-                    .springEnvironment()
-                    .resolve(text, listener.annotation().site())
-                    .text())
+        .flatMap(text ->
+            module
+                .configurations()
+                .springEnvironment()
+                .resolve(text, listener.annotation().site())
+                .text())
         .map(name -> name.isEmpty() ? DEFAULT_FACTORY : name);
   }
 
@@ -246,12 +238,11 @@ record ListenerContainers(
   private boolean bootFindsNoManager() {
     return beans.candidates(BOOT_MANAGER).isEmpty()
         && beans.endingWith("TransactionManager").stream()
-            .noneMatch(
-                bean ->
-                    SpringTypes.declaredAs(SpringTypes.AWARE_MANAGER).contains(bean.type().name())
-                        ? bean.isConditional()
-                        : bean.method().owner().resolveName("KafkaTransactionManager").isPresent()
-                            && bean.type().name().startsWith("org.springframework.transaction."));
+            .noneMatch(bean ->
+                SpringTypes.declaredAs(SpringTypes.AWARE_MANAGER).contains(bean.type().name())
+                    ? bean.isConditional()
+                    : bean.method().owner().resolveName("KafkaTransactionManager").isPresent()
+                        && bean.type().name().startsWith("org.springframework.transaction."));
   }
 
   /** Returns how a listener gets into a transaction of its container, without a final period. */
@@ -308,13 +299,12 @@ record ListenerContainers(
         .flatMap(module.facts()::client)
         .stream()
         .flatMap(factory -> factory.configs().get(0).settings().stream())
-        .map(
-            setting ->
-                new IgnoredSetting(
-                    setting,
-                    "The listener uses Spring Boot's container factory, which only takes a"
-                        + " ConsumerFactory<Object, Object> bean.",
-                    false))
+        .map(setting ->
+            new IgnoredSetting(
+                setting,
+                "The listener uses Spring Boot's container factory, which only takes a"
+                    + " ConsumerFactory<Object, Object> bean.",
+                false))
         .toList();
   }
 

@@ -44,10 +44,9 @@ record Replies(ProducerFactories producers, ListenerConsumers consumers) {
             MergedAnnotations.on(method, SpringTypes.SEND_TO).stream(),
             MergedAnnotations.on(method.owner(), SpringTypes.SEND_TO).stream())
         .findFirst()
-        .map(
-            sendTo ->
-                new Reply(
-                    new Action.Send(sendTo.site(), topic(sendTo, at), false, List.of()), producer));
+        .map(sendTo ->
+            new Reply(
+                new Action.Send(sendTo.site(), topic(sendTo, at), false, List.of()), producer));
   }
 
   /** Without a value a header names the topic; <code>!{...}</code> is evaluated for each record. */

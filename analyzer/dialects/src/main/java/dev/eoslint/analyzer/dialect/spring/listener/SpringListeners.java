@@ -87,14 +87,13 @@ public final class SpringListeners {
       run(listener, containers, factories.stream().findFirst(), at, interpreter);
       factories.stream()
           .skip(1)
-          .forEach(
-              other ->
-                  run(
-                      listener,
-                      containers,
-                      Optional.of(other),
-                      calls.start(listener.method(), interpreter),
-                      interpreter));
+          .forEach(other ->
+              run(
+                  listener,
+                  containers,
+                  Optional.of(other),
+                  calls.start(listener.method(), interpreter),
+                  interpreter));
     }
   }
 
@@ -167,10 +166,9 @@ public final class SpringListeners {
       transaction.actions().stream()
           .filter(Action.Send.class::isInstance)
           .findFirst()
-          .map(
-              send ->
-                  new ShareUse(
-                      ShareUse.Kind.RECORDS, processing.entry(), transaction.begin(), send.site()))
+          .map(send ->
+              new ShareUse(
+                  ShareUse.Kind.RECORDS, processing.entry(), transaction.begin(), send.site()))
           .ifPresent(facts::see);
     }
   }

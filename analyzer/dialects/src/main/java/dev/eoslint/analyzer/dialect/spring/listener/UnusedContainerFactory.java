@@ -29,13 +29,12 @@ record UnusedContainerFactory(SpringBeans beans) {
   Optional<DeliveryHazard> among(List<SpringBeans.Bean> factories) {
     return factories.stream()
         .filter(factory -> factories.size() == 1 && !mayBeUsedOtherwise(factory))
-        .flatMap(
-            factory ->
-                factory
-                    .method()
-                    .find(Expression.Call.class)
-                    .filter(call -> GUARANTEES.contains(call.name()))
-                    .map(call -> hazard(call, factory)))
+        .flatMap(factory ->
+            factory
+                .method()
+                .find(Expression.Call.class)
+                .filter(call -> GUARANTEES.contains(call.name()))
+                .map(call -> hazard(call, factory)))
         .findFirst();
   }
 

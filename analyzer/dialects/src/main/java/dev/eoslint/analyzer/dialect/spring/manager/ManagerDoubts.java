@@ -39,9 +39,8 @@ public record ManagerDoubts(SpringBeans beans, ModuleContext module) {
 
   private boolean isNamedInOtherLanguage() {
     return module.project().sources().files(FileKind.OTHER_JVM_SOURCE).stream()
-        .anyMatch(
-            file ->
-                !file.test() && module.project().contentOf(file).contains("TransactionManager"));
+        .anyMatch(file ->
+            !file.test() && module.project().contentOf(file).contains("TransactionManager"));
   }
 
   private static boolean isPlain(SpringBeans.Bean bean) {

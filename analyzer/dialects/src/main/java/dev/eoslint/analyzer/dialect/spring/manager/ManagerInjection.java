@@ -69,11 +69,10 @@ public record ManagerInjection(Site site, Seeker seeker, String name, Optional<S
   /** Lombok can copy the annotations of a field to the parameter that it generates. */
   private static Stream<Variable> parametersOf(Method method, TypeSymbol type) {
     return method.parameters().stream()
-        .map(
-            parameter ->
-                method.isGenerated()
-                    ? type.declaration().field(parameter.name()).orElse(parameter)
-                    : parameter);
+        .map(parameter ->
+            method.isGenerated()
+                ? type.declaration().field(parameter.name()).orElse(parameter)
+                : parameter);
   }
 
   private static boolean requiresBean(Annotation annotation) {
@@ -99,8 +98,7 @@ public record ManagerInjection(Site site, Seeker seeker, String name, Optional<S
     }
     return AnnotationValue.of(further.get(0), "value", owner)
         .flatMap(AnnotationValue::text)
-        .map(
-            name ->
-                new ManagerInjection(variable.site(), seeker, variable.name(), Optional.of(name)));
+        .map(name ->
+            new ManagerInjection(variable.site(), seeker, variable.name(), Optional.of(name)));
   }
 }

@@ -27,11 +27,9 @@ public final class ManagerKinds {
   /** Returns whether a manager is of a class that does not cover the writes of {@code store}. */
   static boolean isForeignTo(Store store, SpringBeans.Bean bean) {
     return classesOf(bean).stream()
-        .anyMatch(
-            type ->
-                type.contains("Mongo")
-                    || (store == Store.JPA
-                        && (type.contains("Jdbc") || type.contains("DataSource"))));
+        .anyMatch(type ->
+            type.contains("Mongo")
+                || (store == Store.JPA && (type.contains("Jdbc") || type.contains("DataSource"))));
   }
 
   /**

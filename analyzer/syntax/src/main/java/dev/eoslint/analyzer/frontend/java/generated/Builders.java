@@ -91,11 +91,9 @@ record Builders(LombokNames names) {
       }
     }
     Map<String, Builder> byName = new LinkedHashMap<>();
-    requests.forEach(
-        request ->
-            byName.putIfAbsent(
-                request.builder().name(),
-                new Builder(builderClass(request), entryPoints(request))));
+    requests.forEach(request ->
+        byName.putIfAbsent(
+            request.builder().name(), new Builder(builderClass(request), entryPoints(request))));
     return List.copyOf(byName.values());
   }
 
@@ -267,16 +265,15 @@ record Builders(LombokNames names) {
 
   private Stream<String> singularOf(Variable collection) {
     return names.find(collection.annotations(), "Singular").stream()
-        .flatMap(
-            singular ->
-                Stream.concat(
-                        AnnotationMembers.strings(singular, "value").stream(),
-                        Stream.of(
-                            collection
-                                .name()
-                                .replaceFirst("ies$", "y")
-                                .replaceFirst("(?<=ss|x|ch|sh|us)es$|s$", "")))
-                    .limit(1));
+        .flatMap(singular ->
+            Stream.concat(
+                    AnnotationMembers.strings(singular, "value").stream(),
+                    Stream.of(
+                        collection
+                            .name()
+                            .replaceFirst("ies$", "y")
+                            .replaceFirst("(?<=ss|x|ch|sh|us)es$|s$", "")))
+                .limit(1));
   }
 
   /**
@@ -290,23 +287,22 @@ record Builders(LombokNames names) {
         Collections.nCopies(
             Math.max(1, collection.type().arguments().size()), code.parameter(collection));
     return singularOf(collection)
-        .map(
-            name ->
-                code.method(
-                    request.setter(name),
-                    element,
-                    request.builder(),
-                    List.of(
-                        new Statement.ExpressionStatement(
+        .map(name ->
+            code.method(
+                request.setter(name),
+                element,
+                request.builder(),
+                List.of(
+                    new Statement.ExpressionStatement(
+                        code.site(),
+                        new Expression.Assignment(
                             code.site(),
-                            new Expression.Assignment(
-                                code.site(),
-                                new Expression.Select(
-                                    code.site(), new Expression.Unsupported(code.site()), plural),
-                                "=",
-                                code.name(plural))),
-                        code.assign(plural, new Expression.Unsupported(code.site())),
-                        code.giveBackThis())))
+                            new Expression.Select(
+                                code.site(), new Expression.Unsupported(code.site()), plural),
+                            "=",
+                            code.name(plural))),
+                    code.assign(plural, new Expression.Unsupported(code.site())),
+                    code.giveBackThis())))
         .toList();
   }
 
@@ -320,12 +316,11 @@ record Builders(LombokNames names) {
     }
     List<Expression> values =
         request.properties().stream()
-            .map(
-                each ->
-                    isSingularMap(each)
-                        ? code.create(
-                            code.type("java.util.LinkedHashMap"), List.of(code.ofThis(each.name())))
-                        : code.ofThis(each.name()))
+            .map(each ->
+                isSingularMap(each)
+                    ? code.create(
+                        code.type("java.util.LinkedHashMap"), List.of(code.ofThis(each.name())))
+                    : code.ofThis(each.name()))
             .toList();
     return request
         .target()
@@ -340,13 +335,10 @@ record Builders(LombokNames names) {
     List<Expression> steps = new ArrayList<>();
     request
         .parent()
-        .ifPresent(
-            parent ->
-                steps.add(
-                    code.call(
-                        new Expression.Super(code.site(), Optional.empty()),
-                        FILL,
-                        List.of(target))));
+        .ifPresent(parent ->
+            steps.add(
+                code.call(
+                    new Expression.Super(code.site(), Optional.empty()), FILL, List.of(target))));
     for (Variable field : request.properties()) {
       steps.add(
           new Expression.Assignment(

@@ -29,17 +29,14 @@ record Constructors(LombokNames names) {
     add(NONE, List.of(), type, made);
     if (made.isEmpty() && type.methods().stream().noneMatch(Method::isConstructor)) {
       implied(type)
-          .ifPresent(
-              constructor -> {
-                made.add(constructor);
-                Stream.of("Value", "Data")
-                    .flatMap(name -> names.find(type.annotations(), name).stream())
-                    .flatMap(
-                        asking ->
-                            factory(asking, "staticConstructor", constructor.parameters(), type)
-                                .stream())
-                    .forEach(made::add);
-              });
+          .ifPresent(constructor -> {
+            made.add(constructor);
+            Stream.of("Value", "Data")
+                .flatMap(name -> names.find(type.annotations(), name).stream())
+                .flatMap(asking ->
+                    factory(asking, "staticConstructor", constructor.parameters(), type).stream())
+                .forEach(made::add);
+          });
     }
     return made;
   }
@@ -48,16 +45,15 @@ record Constructors(LombokNames names) {
       String annotation, List<Variable> fields, TypeDeclaration type, List<Method> to) {
     names
         .find(type.annotations(), annotation)
-        .ifPresent(
-            asking -> {
-              Method constructor = constructor(fields, type, asking);
-              boolean known =
-                  to.stream().anyMatch(other -> other.accepts(constructor.parameters().size()));
-              if (!known) {
-                to.add(constructor);
-              }
-              factory(asking, "staticName", fields, type).ifPresent(to::add);
-            });
+        .ifPresent(asking -> {
+          Method constructor = constructor(fields, type, asking);
+          boolean known =
+              to.stream().anyMatch(other -> other.accepts(constructor.parameters().size()));
+          if (!known) {
+            to.add(constructor);
+          }
+          factory(asking, "staticName", fields, type).ifPresent(to::add);
+        });
   }
 
   /** A class without any constructor gets one from the annotations that stand for several. */
@@ -87,27 +83,25 @@ record Constructors(LombokNames names) {
         .member(member)
         .filter(Expression.Literal.class::isInstance)
         .map(literal -> ((Expression.Literal) literal).text())
-        .map(
-            name ->
-                code.staticMethod(
-                    name,
-                    fields.stream().map(code::parameter).toList(),
-                    code.type(type.name()),
-                    List.of(
-                        code.giveBack(
-                            code.create(
-                                code.type(type.name()),
-                                fields.stream().map(field -> code.name(field.name())).toList())))));
+        .map(name ->
+            code.staticMethod(
+                name,
+                fields.stream().map(code::parameter).toList(),
+                code.type(type.name()),
+                List.of(
+                    code.giveBack(
+                        code.create(
+                            code.type(type.name()),
+                            fields.stream().map(field -> code.name(field.name())).toList())))));
   }
 
   /** Everything but final fields that already have their value. */
   static List<Variable> all(TypeDeclaration type) {
     return GeneratedMembers.instanceFields(type).stream()
-        .filter(
-            field ->
-                !isFinal(field, type)
-                    || field.initialiser().isEmpty()
-                    || field.hasAnnotation("Default"))
+        .filter(field ->
+            !isFinal(field, type)
+                || field.initialiser().isEmpty()
+                || field.hasAnnotation("Default"))
         .toList();
   }
 

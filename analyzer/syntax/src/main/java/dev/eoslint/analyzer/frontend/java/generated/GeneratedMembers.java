@@ -47,11 +47,10 @@ public final class GeneratedMembers {
     }
     new FieldNames(names)
         .of(type)
-        .ifPresent(
-            constants -> {
-              memberTypes.removeIf(member -> member.name().equals(constants.name()));
-              memberTypes.add(constants);
-            });
+        .ifPresent(constants -> {
+          memberTypes.removeIf(member -> member.name().equals(constants.name()));
+          memberTypes.add(constants);
+        });
     List<Variable> fields = type.fields();
     if (names.has(type.annotations(), "UtilityClass")) {
       fields = fields.stream().map(GeneratedMembers::asStatic).toList();

@@ -26,13 +26,11 @@ record LombokNames(List<JavaFile.Import> imports) {
     return annotation.name().startsWith(ROOT + ".")
         || imports.stream()
             .filter(each -> !each.isStatic())
-            .anyMatch(
-                each ->
-                    each.onDemand()
-                        ? isPackage(each.name())
-                            && Character.isUpperCase(annotation.name().charAt(0))
-                        : each.name().startsWith(ROOT + ".")
-                            && each.simpleName().equals(outermost(annotation.name())));
+            .anyMatch(each ->
+                each.onDemand()
+                    ? isPackage(each.name()) && Character.isUpperCase(annotation.name().charAt(0))
+                    : each.name().startsWith(ROOT + ".")
+                        && each.simpleName().equals(outermost(annotation.name())));
   }
 
   private static boolean isPackage(String name) {

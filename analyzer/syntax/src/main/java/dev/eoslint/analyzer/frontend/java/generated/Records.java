@@ -62,10 +62,9 @@ public final class Records {
 
   private static Stream<Statement> assignments(List<Variable> components) {
     return components.stream()
-        .map(
-            component -> {
-              GeneratedCode code = new GeneratedCode(component.site());
-              return code.assign(component.name(), code.name(component.name()));
-            });
+        .map(component -> {
+          GeneratedCode code = new GeneratedCode(component.site());
+          return code.assign(component.name(), code.name(component.name()));
+        });
   }
 }

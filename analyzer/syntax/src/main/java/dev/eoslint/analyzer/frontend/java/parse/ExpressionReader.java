@@ -156,13 +156,12 @@ record ExpressionReader(Conversion conversion) {
     var read = conversion.types().annotation(annotation);
     List<Expression> members =
         read.members().entrySet().stream()
-            .<Expression>map(
-                member ->
-                    new Expression.Assignment(
-                        member.getValue().site(),
-                        new Expression.Name(member.getValue().site(), member.getKey()),
-                        "=",
-                        member.getValue()))
+            .<Expression>map(member ->
+                new Expression.Assignment(
+                    member.getValue().site(),
+                    new Expression.Name(member.getValue().site(), member.getKey()),
+                    "=",
+                    member.getValue()))
             .toList();
     return new Expression.Creation(
         site, new TypeName(site, read.name(), List.of(), 0), members, Optional.empty());

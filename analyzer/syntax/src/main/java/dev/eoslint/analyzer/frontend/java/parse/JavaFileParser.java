@@ -113,10 +113,9 @@ public final class JavaFileParser {
     return fragmentIn(tokens, outline)
         .map(fragment -> new JavaSyntax(tokens, preamble, apart).fragment(fragment))
         .filter(parsed -> parsed.notices().isEmpty() || outline.types().isEmpty())
-        .orElseGet(
-            () ->
-                new JavaSyntax(tokens, preamble, apart)
-                    .file(bodies == Bodies.SKIPPED ? outline.bodies() : Set.of()));
+        .orElseGet(() ->
+            new JavaSyntax(tokens, preamble, apart)
+                .file(bodies == Bodies.SKIPPED ? outline.bodies() : Set.of()));
   }
 
   private static Optional<Fragment> fragmentIn(Tokens tokens, Outline outline) {

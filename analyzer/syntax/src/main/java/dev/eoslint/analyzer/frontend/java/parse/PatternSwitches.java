@@ -61,11 +61,10 @@ record PatternSwitches(Conversion conversion) {
       boolean refutable =
           entries.stream()
               .skip(1)
-              .anyMatch(
-                  later ->
-                      later.isDefault()
-                          || later.getLabels().isEmpty()
-                          || hasType(later, pattern.get()));
+              .anyMatch(later ->
+                  later.isDefault()
+                      || later.getLabels().isEmpty()
+                      || hasType(later, pattern.get()));
       unpack(pattern.get(), refutable, matched, conditions);
     }
     entry.getGuard().ifPresent(guard -> conditions.add(conversion.expressions().read(guard)));
@@ -166,12 +165,11 @@ record PatternSwitches(Conversion conversion) {
       }
       if (entry.getType() != SwitchEntry.Type.STATEMENT_GROUP
           || entry.getStatements().stream()
-              .anyMatch(
-                  each ->
-                      each.isBreakStmt()
-                          || each.isYieldStmt()
-                          || each.isReturnStmt()
-                          || each.isThrowStmt())) {
+              .anyMatch(each ->
+                  each.isBreakStmt()
+                      || each.isYieldStmt()
+                      || each.isReturnStmt()
+                      || each.isThrowStmt())) {
         break;
       }
     }
@@ -180,15 +178,11 @@ record PatternSwitches(Conversion conversion) {
 
   private Expression matches(SwitchEntry entry, Expression selected) {
     return entry.getLabels().stream()
-        .<Expression>map(
-            label ->
-                label instanceof PatternExpr pattern
-                    ? test(pattern, selected)
-                    : new Expression.Binary(
-                        conversion.site(label),
-                        "==",
-                        selected,
-                        conversion.expressions().read(label)))
+        .<Expression>map(label ->
+            label instanceof PatternExpr pattern
+                ? test(pattern, selected)
+                : new Expression.Binary(
+                    conversion.site(label), "==", selected, conversion.expressions().read(label)))
         .reduce((left, right) -> new Expression.Binary(conversion.site(entry), "||", left, right))
         .orElseThrow();
   }

@@ -69,10 +69,8 @@ record TypeReader(Conversion conversion) {
     } else if (annotation instanceof NormalAnnotationExpr normal) {
       normal
           .getPairs()
-          .forEach(
-              pair ->
-                  members.put(
-                      pair.getNameAsString(), conversion.expressions().read(pair.getValue())));
+          .forEach(pair ->
+              members.put(pair.getNameAsString(), conversion.expressions().read(pair.getValue())));
     }
     return new Annotation(conversion.site(annotation), annotation.getNameAsString(), members);
   }

@@ -39,10 +39,9 @@ final class LocalNames {
             .toList();
     return method.parameters().stream().noneMatch(it -> it.name().equals(local.name()))
         && Stream.concat(Stream.of(local.site()), usesOf(local, body).stream())
-            .allMatch(
-                use ->
-                    scope.contains(use)
-                        && local.site().compareTo(use) <= 0
-                        && classes.stream().noneMatch(type -> type.contains(use)));
+            .allMatch(use ->
+                scope.contains(use)
+                    && local.site().compareTo(use) <= 0
+                    && classes.stream().noneMatch(type -> type.contains(use)));
   }
 }

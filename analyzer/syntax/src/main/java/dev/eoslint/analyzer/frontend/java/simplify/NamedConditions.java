@@ -49,13 +49,9 @@ final class NamedConditions {
         .initialiser()
         .filter(any -> isBoolean(local) && LocalNames.usesOf(local, in).size() == 1)
         .flatMap(value -> withValue(test.condition(), local, value))
-        .map(
-            condition ->
-                new Statement.If(
-                    first.site().through(test.site()),
-                    condition,
-                    test.whenTrue(),
-                    test.whenFalse()));
+        .map(condition ->
+            new Statement.If(
+                first.site().through(test.site()), condition, test.whenTrue(), test.whenFalse()));
   }
 
   /** The negation gets a place that holds its new operand, as every node holds its parts. */

@@ -56,10 +56,9 @@ public record Fragment(List<Part> members, List<Part> statements) {
     boolean hasLocals = parts.containsValue(Kind.STATEMENT) || !parts.containsValue(Kind.MEMBER);
     List<Part> members = new ArrayList<>();
     List<Part> statements = new ArrayList<>();
-    parts.forEach(
-        (part, kind) ->
-            (kind == Kind.STATEMENT || (kind == Kind.VARIABLE && hasLocals) ? statements : members)
-                .add(part));
+    parts.forEach((part, kind) ->
+        (kind == Kind.STATEMENT || (kind == Kind.VARIABLE && hasLocals) ? statements : members)
+            .add(part));
     return Optional.of(new Fragment(List.copyOf(members), List.copyOf(statements)));
   }
 

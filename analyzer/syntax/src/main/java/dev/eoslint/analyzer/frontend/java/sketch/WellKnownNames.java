@@ -68,10 +68,9 @@ final class WellKnownNames {
   Optional<String> ownerOf(String name, String form, Set<String> words) {
     return (form.startsWith("@") ? Stream.of(form) : Stream.of(form, name))
         .flatMap(sought -> meanings(name).filter(meaning -> meaning.form().equals(sought)))
-        .filter(
-            meaning ->
-                meaning.companions().isEmpty()
-                    || meaning.companions().stream().anyMatch(words::contains))
+        .filter(meaning ->
+            meaning.companions().isEmpty()
+                || meaning.companions().stream().anyMatch(words::contains))
         .map(Meaning::owner)
         .findFirst();
   }

@@ -20,11 +20,10 @@ class Tickets {
   @Incoming("wrong-bookings")
   Uni<Void> issue(String booking) {
     return tickets
-        .withTransaction(
-            emitter -> {
-              emitter.send(booking);
-              return check(booking);
-            })
+        .withTransaction(emitter -> {
+          emitter.send(booking);
+          return check(booking);
+        })
         .onFailure()
         .recoverWithNull();
   }

@@ -47,11 +47,10 @@ public final class Relays {
                 .maxDeferredCommits(100)
                 .subscription(List.of("fixed-concurrent-in")))
         .receive()
-        .flatMap(
-            record ->
-                sender
-                    .send(output("fixed-concurrent-out", record))
-                    .doOnComplete(() -> record.receiverOffset().acknowledge()))
+        .flatMap(record ->
+            sender
+                .send(output("fixed-concurrent-out", record))
+                .doOnComplete(() -> record.receiverOffset().acknowledge()))
         .subscribe();
   }
 
@@ -61,11 +60,10 @@ public final class Relays {
     return KafkaReceiver.create(
             receiverOptions("fixed-ordered").subscription(List.of("fixed-ordered-in")))
         .receive()
-        .concatMap(
-            record ->
-                sender
-                    .send(output("fixed-ordered-out", record))
-                    .doOnComplete(() -> record.receiverOffset().acknowledge()))
+        .concatMap(record ->
+            sender
+                .send(output("fixed-ordered-out", record))
+                .doOnComplete(() -> record.receiverOffset().acknowledge()))
         .subscribe();
   }
 
@@ -84,12 +82,11 @@ public final class Relays {
             .subscription(List.of("fixed-transactional-in"));
     return KafkaReceiver.create(options)
         .receiveExactlyOnce(transactions, PREFETCHED_POLLS)
-        .concatMap(
-            poll ->
-                sender
-                    .send(poll.concatMap(record -> output("fixed-transactional-out", record)))
-                    .concatWith(transactions.commit())
-                    .onErrorResume(error -> transactions.abort().then(Mono.error(error))))
+        .concatMap(poll ->
+            sender
+                .send(poll.concatMap(record -> output("fixed-transactional-out", record)))
+                .concatWith(transactions.commit())
+                .onErrorResume(error -> transactions.abort().then(Mono.error(error))))
         .retryWhen(Retry.fixedDelay(10, Duration.ofMillis(100)))
         .subscribe();
   }

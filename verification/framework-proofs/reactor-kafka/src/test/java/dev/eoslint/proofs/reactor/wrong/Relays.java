@@ -44,11 +44,10 @@ public final class Relays {
     return KafkaReceiver.create(
             receiverOptions("wrong-concurrent").subscription(List.of("wrong-concurrent-in")))
         .receive()
-        .flatMap(
-            record ->
-                sender
-                    .send(output("wrong-concurrent-out", record))
-                    .doOnComplete(() -> record.receiverOffset().acknowledge()))
+        .flatMap(record ->
+            sender
+                .send(output("wrong-concurrent-out", record))
+                .doOnComplete(() -> record.receiverOffset().acknowledge()))
         .subscribe();
   }
 
@@ -58,9 +57,8 @@ public final class Relays {
     return KafkaReceiver.create(
             receiverOptions("wrong-ordered").subscription(List.of("wrong-ordered-in")))
         .receiveAutoAck()
-        .concatMap(
-            poll ->
-                poll.flatMapSequential(record -> sender.send(output("wrong-ordered-out", record))))
+        .concatMap(poll ->
+            poll.flatMapSequential(record -> sender.send(output("wrong-ordered-out", record))))
         .subscribe();
   }
 
@@ -82,14 +80,11 @@ public final class Relays {
             .subscription(List.of("wrong-transactional-in"));
     return KafkaReceiver.create(options)
         .receiveExactlyOnce(transactions, PREFETCHED_POLLS)
-        .concatMap(
-            poll ->
-                sender
-                    .send(
-                        poll.concatMapDelayError(
-                            record -> output("wrong-transactional-out", record)))
-                    .concatWith(transactions.commit())
-                    .onErrorResume(error -> transactions.abort()))
+        .concatMap(poll ->
+            sender
+                .send(poll.concatMapDelayError(record -> output("wrong-transactional-out", record)))
+                .concatWith(transactions.commit())
+                .onErrorResume(error -> transactions.abort()))
         .subscribe();
   }
 
