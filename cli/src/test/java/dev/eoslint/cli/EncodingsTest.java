@@ -214,6 +214,29 @@ final class EncodingsTest {
     assertThat(fingerprints()).isNotEmpty().isEqualTo(fingerprints);
   }
 
+  @Test
+  void declaringAMultiByteEncodingKeepsBaselineKeysAndFingerprints() throws IOException {
+    Charset gbk = Charset.forName("GBK");
+    project.replace(RELAY, "// Größe\n  String größe = \"café\";", "\n");
+    project.replace(RELAY, "orders-tx", "订单-tx");
+    saveAs(RELAY, gbk);
+    project.run("baseline");
+    String baseline = project.read(BASELINE);
+    List<String> fingerprints = fingerprints();
+    Files.delete(path(BASELINE));
+    project.replace(
+        POM,
+        "</project>",
+        "<properties><project.build.sourceEncoding>GBK</project.build.sourceEncoding></properties>"
+            + "</project>");
+
+    assertThat(project.run().out()).contains("订单-tx");
+    project.run("baseline");
+
+    assertThat(project.read(BASELINE)).contains(RELAY).isEqualTo(baseline);
+    assertThat(fingerprints()).isNotEmpty().isEqualTo(fingerprints);
+  }
+
   private List<String> fingerprints() {
     return Pattern.compile("\"fingerprint\": ?\"\\w+")
         .matcher(project.run("--no-baseline", "--format=gitlab").out())

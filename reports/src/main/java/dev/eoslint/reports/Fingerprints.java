@@ -64,7 +64,7 @@ final class Fingerprints {
     String line =
         sources
             .text(finding.site().file())
-            .map(text -> text.forChecksums().line(finding.site().startLine()))
+            .map(text -> text.inChecksum(text.forChecksums().line(finding.site().startLine())))
             .orElse("");
     return String.join(
         "\n",

@@ -86,7 +86,10 @@ public final class FindingKeys {
   private static Function<Site, Anchor> anchorsIn(SourceFile file, SourceText text) {
     if (file.kind() == FileKind.JAVA) {
       List<TypeDeclaration> types = new JavaFileParser().parseDeclarations(text).types();
-      return site -> new Anchor(symbolIn(types, site).orElse(""), withoutComments(text, site));
+      return site ->
+          new Anchor(
+              text.inChecksum(symbolIn(types, site).orElse("")),
+              text.inChecksum(withoutComments(text, site)));
     }
     if (KotlinText.isKotlin(file.path())) {
       KotlinText kotlin = new KotlinText(text);

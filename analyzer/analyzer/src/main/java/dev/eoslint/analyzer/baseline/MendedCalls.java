@@ -103,6 +103,9 @@ final class MendedCalls {
   }
 
   private String code(int start, int end) {
-    return IntStream.range(start, end).mapToObj(tokens::text).collect(Collectors.joining());
+    return tokens
+        .source()
+        .inChecksum(
+            IntStream.range(start, end).mapToObj(tokens::text).collect(Collectors.joining()));
   }
 }

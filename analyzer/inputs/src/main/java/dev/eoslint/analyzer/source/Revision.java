@@ -126,7 +126,7 @@ final class Revision {
       Encoding encoding = found.encodingOf(bytes);
       SourceText read = new SourceText(file.path(), encoding.decode(bytes), file.kind());
       if (read.content().indexOf(Encoding.REPLACEMENT) < 0 || encoding.roundTrips(bytes)) {
-        return read.decodedFrom(bytes);
+        return read.decodedFrom(bytes, encoding);
       }
       int place = read.withoutComments().content().indexOf(Encoding.REPLACEMENT);
       // Java without a trigger word is decoded because the analysis has followed a name into it.
@@ -135,7 +135,7 @@ final class Revision {
         invalidBytes = note;
         notices.add(note);
       }
-      return read.withLegalJavaNames().decodedFrom(bytes);
+      return read.withLegalJavaNames().decodedFrom(bytes, encoding);
     } catch (IOException unreadable) {
       tellUnreadable();
       return new SourceText(file.path(), "", file.kind());

@@ -6,6 +6,8 @@ import dev.eoslint.analyzer.source.index.FileBytes;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,6 +32,7 @@ public final class SourceText {
   private final String content;
   private final @Nullable FileKind kind;
   private final @Nullable SourceText bytewise;
+  private final @Nullable Charset multiByte;
   private volatile @Nullable SourceText code;
 
   /** Many texts are only searched, and never asked for a position. */
@@ -47,11 +50,16 @@ public final class SourceText {
 
   /** Takes the kind of a file whose name may not tell it. */
   SourceText(String path, String content, @Nullable FileKind kind) {
-    this(path, content, kind, null);
+    this(path, content, kind, null, null);
   }
 
   private SourceText(
-      String path, String content, @Nullable FileKind kind, @Nullable SourceText bytewise) {
+      String path,
+      String content,
+      @Nullable FileKind kind,
+      @Nullable SourceText bytewise,
+      @Nullable Charset multiByte) {
+    this.multiByte = multiByte;
     this.bytewise = bytewise;
     this.kind = kind;
     this.path = path;
@@ -90,14 +98,15 @@ public final class SourceText {
   }
 
   /** Returns this text with the bytes that it was decoded from, for {@link #forChecksums}. */
-  SourceText decodedFrom(FileBytes file) {
+  SourceText decodedFrom(FileBytes file, Encoding encoding) {
     if (file.length() != content.length()) {
-      return this;
+      boolean isUnicode = encoding.markLength() > 0 || encoding.equals(Encoding.DEFAULT);
+      return isUnicode ? this : new SourceText(path, content, kind, null, encoding.charset());
     }
     String bytes = file.bytewise();
     return bytes.equals(content)
         ? this
-        : new SourceText(path, content, kind, new SourceText(path, bytes, kind));
+        : new SourceText(path, content, kind, new SourceText(path, bytes, kind), null);
   }
 
   /**
@@ -107,6 +116,16 @@ public final class SourceText {
    */
   public SourceText forChecksums() {
     return bytewise == null ? this : bytewise;
+  }
+
+  /**
+   * Returns a piece of {@link #forChecksums} as it enters a checksum. In an encoding such as GBK,
+   * each byte counts as a character of ISO-8859-1, which a text with the same positions cannot do.
+   */
+  public String inChecksum(String piece) {
+    return multiByte == null
+        ? piece
+        : new String(piece.getBytes(multiByte), StandardCharsets.ISO_8859_1);
   }
 
   /** Returns the path relative to the root of the tree. */

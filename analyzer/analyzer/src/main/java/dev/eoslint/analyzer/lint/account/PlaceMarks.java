@@ -46,14 +46,14 @@ final class PlaceMarks {
   private String codeAt(Site place) {
     return sources
         .file(place.file())
-        .map(file ->
-            texts.computeIfAbsent(
-                place.file(), first -> sources.text(file).forChecksums().withoutComments()))
+        .map(file -> texts.computeIfAbsent(place.file(), _ -> sources.text(file).forChecksums()))
         .map(text ->
-            text.content()
-                .substring(
-                    text.offset(place.startLine(), place.startColumn()),
-                    text.offset(place.endLine(), place.endColumn())))
+            text.inChecksum(
+                text.withoutComments()
+                    .content()
+                    .substring(
+                        text.offset(place.startLine(), place.startColumn()),
+                        text.offset(place.endLine(), place.endColumn()))))
         .map(code -> WHITE_SPACE.matcher(code).replaceAll(""))
         .orElse("");
   }
