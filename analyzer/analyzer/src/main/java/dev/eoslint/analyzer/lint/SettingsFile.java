@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.guarantee.Promise;
 import dev.eoslint.analyzer.source.FileKind;
+import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.ignore.TreePath;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
@@ -72,7 +73,24 @@ public final class SettingsFile {
     }
     List<ConfigEntry> entries =
         parsed.documents().stream().map(ConfigDocument::entries).flatMap(List::stream).toList();
+    if (entries.isEmpty()) {
+      requireNoColon(text);
+    }
     return new SettingsReader(text, catalogue).read(entries);
+  }
+
+  /** Refuses {@code strict:true}, which YAML takes for a text and not for a setting. */
+  private static void requireNoColon(SourceText text) throws SettingsException {
+    int colon =
+        new SourceText(NAMES.getFirst(), text.content()).withoutComments().content().indexOf(':');
+    if (colon >= 0) {
+      throw new SettingsException(
+          List.of(
+              new Notice(
+                  Notice.Level.INCOMPLETE,
+                  text.site(colon, colon + 1),
+                  "A setting needs a plain space after its colon.")));
+    }
   }
 
   /** Rewrites the places in a settings file so that reports can show them like any other. */

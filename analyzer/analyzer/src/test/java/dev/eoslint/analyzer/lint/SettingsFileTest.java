@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -299,7 +300,7 @@ final class SettingsFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ISO-8859-1", "UTF-16", "x-UTF-16LE-BOM"})
-  void readsTheEncodingsOfWindowsEditors(String encoding) throws Exception {
+  void readsTheEncodingsOfWindowsEditors(Charset encoding) throws Exception {
     Files.write(folder.resolve("eoslint.yml"), "# Größe\nfailOn: never".getBytes(encoding));
 
     assertThat(SettingsFile.readIn(folder, catalogue()).failOn()).isEqualTo(FailingLevel.NEVER);
@@ -323,6 +324,15 @@ final class SettingsFileTest {
     assertComplaint(
         "failOn: \0",
         "eoslint.yml:1:9: The document could not be read: the character U+0000 is not allowed.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"strict:true", "strict:\u00A0true"})
+  void refusesALoneSettingWithoutASpaceAfterItsColon(String line) throws Exception {
+    assertComplaint(
+        "# Note: strict\n" + line,
+        "eoslint.yml:2:7: A setting needs a plain space after its colon.");
+    assertThat(read("# " + line + "\n---\n")).isEqualTo(LintSettings.defaults());
   }
 
   @Test
