@@ -15,6 +15,7 @@ buildSync({
   bundle: true,
   external: ["vscode"],
   platform: "node",
+  // The extension runs on the Node.js of VS Code, which is 20 in the oldest supported release.
   target: "node20",
   minify: true,
 });
