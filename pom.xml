@@ -32,13 +32,16 @@
   </modules>
 
   <properties>
-    <!-- One argument of the compiler. Two checks are off because only types of Guava, which one package alone may use, would satisfy them. -->
-    <error-prone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:AnnotatedPackages=dev.eoslint -XepOpt:NullAway:CheckOptionalEmptiness=false ${error-prone.flags.of-module}</error-prone.flags>
+    <!--
+      One argument of the compiler. The first three checks are off because only Guava's types would satisfy them, and we keep
+      those out of our signatures. A switch on types is linked at run time, which slows short runs. The others concern only style.
+    -->
+    <error-prone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ImmutableEnumChecker:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:StringSplitter:OFF -Xep:IfChainToSwitch:OFF -Xep:BoxingComparator:OFF -Xep:InlineFormatString:OFF -Xep:RefactorSwitch:OFF -Xep:StringConcatToTextBlock:OFF -XepOpt:NullAway:AnnotatedPackages=dev.eoslint -XepOpt:NullAway:CheckOptionalEmptiness=false ${error-prone.flags.of-module}</error-prone.flags>
     <!-- What a module adds to them. -->
     <error-prone.flags.of-module/>
     <!-- The JUnit tags that Surefire leaves out. `.ci/run` takes a sample of each sweep, and its suites run the rest. -->
     <excludedGroups>slow,sweep</excludedGroups>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -49,7 +52,7 @@
     <version.asm>9.11.1</version.asm>
     <version.broker-proofs.kafka>4.4.0</version.broker-proofs.kafka>
     <version.drills.oldest-kafka>3.2.3</version.drills.oldest-kafka>
-    <version.error-prone>2.42.0</version.error-prone>
+    <version.error-prone>2.54.0</version.error-prone>
     <version.guava>33.8.0-jre</version.guava>
     <version.key-table.kafka-2.8>2.8.2</version.key-table.kafka-2.8>
     <version.key-table.kafka-3.0>3.0.2</version.key-table.kafka-3.0>
@@ -57,13 +60,13 @@
     <version.key-table.kafka-4.0>4.0.2</version.key-table.kafka-4.0>
     <version.key-table.kafka-4.4>4.4.0</version.key-table.kafka-4.4>
     <version.key-table.slf4j>2.0.17</version.key-table.slf4j>
-    <version.maven>3.9.16</version.maven>
-    <version.maven-plugin-tools>3.15.2</version.maven-plugin-tools>
+    <version.maven>3.10.3</version.maven>
+    <version.maven-plugin-tools>3.16.0</version.maven-plugin-tools>
     <version.picocli>4.7.7</version.picocli>
     <!-- The release that spring-kafka is built with. -->
     <version.spring>6.2.11</version.spring>
     <version.spring-boot>3.5.6</version.spring-boot>
-    <version.surefire>3.6.0</version.surefire>
+    <version.surefire>3.7.0</version.surefire>
   </properties>
 
   <dependencyManagement>
@@ -71,7 +74,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.23.0</version>
+        <version>2.23.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -85,14 +88,14 @@
       <dependency>
         <groupId>com.github.javaparser</groupId>
         <artifactId>javaparser-core</artifactId>
-        <version>3.28.2</version>
+        <version>3.29.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>2.15.0</version>
         <exclusions>
-          <!-- Ours has the version of the Error Prone that runs on Java 17. -->
+          <!-- Ours has the version of our Error Prone. -->
           <exclusion>
             <groupId>com.google.errorprone</groupId>
             <artifactId>error_prone_annotations</artifactId>
@@ -107,12 +110,12 @@
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
-        <version>2.3.232</version>
+        <version>2.6.260</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>2.0.1</version>
+        <version>3.0.9</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -122,7 +125,7 @@
       <dependency>
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
-        <version>1.4.3</version>
+        <version>1.4.10</version>
       </dependency>
       <dependency>
         <groupId>commons-cli</groupId>
@@ -223,7 +226,7 @@
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
-        <version>4.15</version>
+        <version>4.18</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -298,7 +301,7 @@
       <dependency>
         <groupId>org.apache.maven.resolver</groupId>
         <artifactId>maven-resolver-api</artifactId>
-        <version>1.9.27</version>
+        <version>2.0.27</version>
       </dependency>
       <dependency>
         <groupId>org.apache.maven.surefire</groupId>
@@ -310,10 +313,11 @@
         <artifactId>assertj-core</artifactId>
         <version>3.27.7</version>
       </dependency>
+      <!-- The release that Maven has. Its model needs the XML classes, which release 4 lacks. -->
       <dependency>
         <groupId>org.codehaus.plexus</groupId>
         <artifactId>plexus-utils</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>
@@ -323,7 +327,7 @@
       <dependency>
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-autolink</artifactId>
-        <version>0.24.0</version>
+        <version>0.33.0</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.elk</groupId>
@@ -338,7 +342,7 @@
       <dependency>
         <groupId>org.eclipse.xtext</groupId>
         <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
-        <version>2.42.0</version>
+        <version>2.45.0</version>
       </dependency>
       <dependency>
         <groupId>org.fusesource.jansi</groupId>
@@ -348,7 +352,7 @@
       <dependency>
         <groupId>org.jline</groupId>
         <artifactId>jline-terminal</artifactId>
-        <version>4.6.0</version>
+        <version>4.7.1</version>
         <exclusions>
           <!-- Only its table of character widths is used. -->
           <exclusion>
@@ -385,12 +389,12 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>2.0.17</version>
+        <version>2.0.20</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
-        <version>2.0.17</version>
+        <version>2.0.20</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
@@ -426,7 +430,7 @@
       <dependency>
         <groupId>se.bjurr.violations</groupId>
         <artifactId>violations-lib</artifactId>
-        <version>1.157.3</version>
+        <version>1.160.5</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -502,7 +506,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <compilerArgs>
               <arg>-Xlint:all,-classfile,-options,-processing,-serial</arg>
@@ -528,12 +532,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -543,7 +547,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -576,12 +580,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -596,7 +600,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
           <executions>
             <execution>
               <id>test-fixtures</id>
@@ -609,7 +613,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
           <executions>
             <!-- It runs in the modules that give it a phase. See "desugared" in docs/internals/architecture.md. -->
             <execution>
@@ -642,10 +646,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.1,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -656,7 +660,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <id>literal-version</id>
@@ -752,7 +756,7 @@
                 <path>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
-                  <version>0.14.3</version>
+                  <version>0.14.4</version>
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">

@@ -107,7 +107,7 @@ require_maven() {
   tar -C "$scratch" -xzf "$scratch/apache-maven-$1-bin.tar.gz"
 }
 
-# use_gradle MAJOR: makes 'gradle' run this release from conda-forge, on our JDK and with a home of its own.
+# use_gradle VERSION: makes 'gradle' run this release from conda-forge, on our JDK and with a home of its own.
 use_gradle() {
   stop_gradle
   gradle_home=$home/target/ci/gradle-$1

@@ -15,7 +15,7 @@
   <description>Goals that run eoslint in a Maven build.</description>
 
   <prerequisites>
-    <maven>3.8.1</maven>
+    <maven>3.10.0</maven>
   </prerequisites>
 
   <dependencies>
@@ -125,7 +125,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-invoker-plugin</artifactId>
-            <version>3.10.1</version>
+            <version>3.11.0</version>
             <configuration>
               <cloneClean>true</cloneClean>
               <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>

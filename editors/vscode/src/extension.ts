@@ -67,7 +67,7 @@ async function start(context: vscode.ExtensionContext, log: vscode.LogOutputChan
   } catch (failure) {
     log.error(String(failure));
     void vscode.window.showErrorMessage(
-      "eoslint did not start. It needs Java 17 or newer: check the settings eoslint.javaHome and " +
+      "eoslint did not start. It needs Java 25 or newer: check the settings eoslint.javaHome and " +
         "eoslint.path, and eoslint's log in the Output view.",
     );
   }

@@ -86,9 +86,9 @@ del /f /q "%archive%" >nul 2>&1
 exit /b 1
 
 :noStart
->&2 echo error: Java cannot run eoslint, which needs Java 17 or newer. Check its version, the free memory, and the options in EOSLINT_JAVA_OPTIONS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and _JAVA_OPTIONS.
+>&2 echo error: Java cannot run eoslint, which needs Java 25 or newer. Check its version, the free memory, and the options in EOSLINT_JAVA_OPTIONS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and _JAVA_OPTIONS.
 exit /b 3
 
 :noJava
->&2 echo error: eoslint needs Java 17 or newer. Install it, or set JAVA_HOME.
+>&2 echo error: eoslint needs Java 25 or newer. Install it, or set JAVA_HOME.
 exit /b 3

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import org.gradle.api.GradleException;
 import org.gradle.api.Plugin;
 import org.gradle.api.Project;
 import org.gradle.api.artifacts.Configuration;
@@ -18,11 +17,9 @@ import org.gradle.api.services.BuildService;
 import org.gradle.api.services.BuildServiceParameters;
 import org.gradle.api.tasks.TaskProvider;
 import org.gradle.language.base.plugins.LifecycleBasePlugin;
-import org.gradle.util.GradleVersion;
 
 /** Adds the extension {@code eoslint} and its tasks, which cover a project and its subprojects. */
 public final class EoslintPlugin implements Plugin<Project> {
-  private static final String OLDEST_GRADLE = "8.3";
   private static final String MODULE = "eoslintModule";
   private static final String CLASS_PATH = "eoslintClassPath";
 
@@ -31,10 +28,6 @@ public final class EoslintPlugin implements Plugin<Project> {
 
   @Override
   public void apply(Project project) {
-    if (GradleVersion.current().compareTo(GradleVersion.version(OLDEST_GRADLE)) < 0) {
-      throw new GradleException(
-          "The plugin dev.eoslint needs Gradle " + OLDEST_GRADLE + " or later.");
-    }
     project.getPluginManager().apply(LifecycleBasePlugin.class);
     EoslintExtension extension = project.getExtensions().create("eoslint", EoslintExtension.class);
     extension.getSarifFile().convention(inBuildFolder(project, "reports/eoslint/eoslint.sarif"));

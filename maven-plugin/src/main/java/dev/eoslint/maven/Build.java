@@ -240,11 +240,6 @@ final class Build {
         cacheFolder());
   }
 
-  /** Returns a number for each module that changes with the dependencies that its POM declares. */
-  List<Integer> dependencyHashes() {
-    return session.getAllProjects().stream().map(ModuleResolver::hashOfDependencies).toList();
-  }
-
   /** Returns where the results of this plugin are kept. */
   CacheLocation resultCache() {
     return new CacheLocation(cacheFolder(), PluginClassPath.ownJars());

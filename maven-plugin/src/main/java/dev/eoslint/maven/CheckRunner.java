@@ -24,12 +24,10 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
         return;
       }
       ResultCache results = cache.open();
-      DownloadMark downloaded = new DownloadMark(results.run(options, build.dependencyHashes()));
       StandbyJvm standby = new StandbyJvm(jvm.get(), build, log);
       FutureTask<EarlyAnalysis> begun =
           new FutureTask<>(() -> {
             CheckJob job = job(options, results, Optional.of(standby));
-            downloaded.setIfComplete(job.modules());
             return new EarlyAnalysis(
                 job,
                 standby.get(/* analyzes= */ false).given(new Order(job, cache, /* early= */ true)));
@@ -38,11 +36,7 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
       // A process that starts after the end of a short build would be left behind.
       build.end().add(() -> EarlyAnalyses.await(begun, log));
       log.info("eoslint analyzes beside the build.");
-      if (downloaded.isSet()) {
-        Daemons.of(begun).start();
-      } else {
-        begun.run();
-      }
+      Daemons.of(begun).start();
     }
   }
 

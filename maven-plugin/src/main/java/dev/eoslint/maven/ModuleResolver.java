@@ -108,10 +108,6 @@ final class ModuleResolver {
         /* resolved= */ true);
   }
 
-  static int hashOfDependencies(MavenProject project) {
-    return List.of(versions(project.getDependencies()), managedVersions(project)).hashCode();
-  }
-
   private static Map<String, String> managedVersions(MavenProject project) {
     return project.getDependencyManagement() == null
         ? Map.of()

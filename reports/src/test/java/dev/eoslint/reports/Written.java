@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.Error;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -56,10 +57,11 @@ final class Written {
   static List<String> schemaErrors(String name, JsonNode document) {
     Schema schema =
         SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-            .getSchema(parsed(resource(name)));
+            .getSchema(resource(name));
     return schema
         .validate(
-            document,
+            document.toString(),
+            InputFormat.JSON,
             context -> context.executionConfig(config -> config.formatAssertionsEnabled(true)))
         .stream()
         .map(Error::toString)

@@ -184,7 +184,7 @@ final class ClosureClass {
       if (Type.getArgumentCount(sites.get(number).desc) == 0) {
         code.dup();
         code.push(number);
-        shape.captured().forEach(unused -> code.visitInsn(Opcodes.ACONST_NULL));
+        shape.captured().forEach(_ -> code.visitInsn(Opcodes.ACONST_NULL));
         code.push(number);
         code.invokeStatic(self, factory());
         code.arrayStore(OBJECT);

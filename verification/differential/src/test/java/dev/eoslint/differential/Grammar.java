@@ -24,7 +24,8 @@ final class Grammar {
           "functions",
           "jdk",
           "lombok",
-          "idioms");
+          "idioms",
+          "patterns");
   private static final int DEPTH = 4;
   private static final Production BODY = Production.of("body", "body", "$do $do $use", "");
   private final List<Production> productions = new ArrayList<>();
@@ -40,9 +41,6 @@ final class Grammar {
   Grammar() {
     deepest = DEPTH;
     CHAPTERS.forEach(this::read);
-    if (Runtime.version().feature() >= 21) {
-      read("patterns");
-    }
   }
 
   static String resource(String name) {

@@ -25,8 +25,6 @@ final class EffectTablesTest {
   private static final Path LIBRARIES = Path.of(System.getProperty("effect-tables.libraries"));
   private static final Path REPORT = LIBRARIES.resolveSibling("methods-without-row.txt");
   private static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString");
-  private static final Map<String, Integer> SINCE_JAVA =
-      Map.of("java.net.URL.of", 20, "java.net.http.HttpRequest.Builder.HEAD", 18);
   private static final Catalogue CATALOGUE = Catalogue.load();
 
   private static Jars jars;
@@ -53,8 +51,6 @@ final class EffectTablesTest {
           .filter(name -> !OF_OBJECT.contains(name) && !exists(name, real))
           .forEach(name -> missing.add(block.name() + "." + name));
     }
-
-    missing.removeIf(method -> SINCE_JAVA.getOrDefault(method, 0) > Runtime.version().feature());
 
     assertThat(missing).isEmpty();
   }

@@ -40,7 +40,7 @@ final class CommittedKeyTableTest {
   @Test
   void anotherLocaleGeneratesTheSameTable() throws Exception {
     Locale usual = Locale.getDefault();
-    Locale.setDefault(new Locale("tr", "TR"));
+    Locale.setDefault(Locale.of("tr", "TR"));
     try {
       assertThat(generateOnce()).isEqualTo(generated);
     } finally {

@@ -37,7 +37,7 @@ public final class AnalysisUnits {
     applications.add(application);
     modules
         .partsOf(application)
-        .forEach(part -> users.computeIfAbsent(part, unused -> new ArrayList<>()).add(application));
+        .forEach(part -> users.computeIfAbsent(part, _ -> new ArrayList<>()).add(application));
   }
 
   private List<AnalysisUnit> partition() {
@@ -51,7 +51,7 @@ public final class AnalysisUnits {
         units.add(
             new AnalysisUnit(AnalysisUnit.Kind.CONFIGURATION, List.of(module), List.of(module)));
       } else if (!applications.contains(module)) {
-        byUsers.computeIfAbsent(using, unused -> new ArrayList<>()).add(module);
+        byUsers.computeIfAbsent(using, _ -> new ArrayList<>()).add(module);
       }
     }
     byUsers.forEach((using, members) -> units.add(unit(using, members)));

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  */
 public final class Deferred<T> implements Supplier<T> {
 
-  private final com.google.common.base.Supplier<T> value;
+  private final Supplier<T> value;
 
   /** Creates a value that {@code maker} makes when it is asked for. */
   public Deferred(Supplier<T> maker) {

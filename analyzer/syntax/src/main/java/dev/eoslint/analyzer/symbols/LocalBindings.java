@@ -213,7 +213,7 @@ final class LocalBindings {
       local.ifPresent(known -> known.mentions.add(name));
     } else if (code instanceof Expression.InstanceOf
         || (code instanceof Expression.Binary both && both.isLogical())) {
-      Matches unused = condition(code);
+      var _ = condition(code);
     } else if (code instanceof Expression.Conditional choice) {
       Matches matches = condition(choice.condition());
       scoped(matches.whenTrue, () -> expression(choice.whenTrue()));

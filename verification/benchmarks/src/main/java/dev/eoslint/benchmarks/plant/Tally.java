@@ -13,7 +13,7 @@ final class Tally {
   private final Map<Kind, List<Grade>> grades = new TreeMap<>();
 
   void add(Kind kind, Grade grade) {
-    grades.computeIfAbsent(kind, unused -> new ArrayList<>()).add(grade);
+    grades.computeIfAbsent(kind, _ -> new ArrayList<>()).add(grade);
   }
 
   String render() {

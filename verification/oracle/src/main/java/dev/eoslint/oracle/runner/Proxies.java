@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the part of a wide interface that the programs use. */
+@SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
 final class Proxies {
 
   /** Answers a call. The arguments are never null. */

@@ -78,7 +78,7 @@ record VavrTry(Val result, @Nullable Failure failure) implements Val.Composite {
                     () -> call.host().apply(handler, List.of(thrown), call.op()));
     return switch (method) {
       case "onFailure" -> {
-        Val unused = handle.get();
+        var _ = handle.get();
         yield this;
       }
       case "recover" -> attempt(call, handle);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> what is known of an object
  */
+@SuppressWarnings("ReferenceEquality") // Versions of a map share their unchanged nodes.
 public final class IdMap<V> {
 
   private static final int BITS = 4;

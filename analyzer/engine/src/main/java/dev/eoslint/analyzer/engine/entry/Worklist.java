@@ -32,7 +32,7 @@ public final class Worklist {
       Set<String> called = CalledNames.in(method.declaration());
       Entry entry = new Entry(waiting.size(), method, CalledNames.of(method), called);
       waiting.put(method, entry);
-      byName.computeIfAbsent(entry.name(), unused -> new ArrayList<>()).add(entry);
+      byName.computeIfAbsent(entry.name(), _ -> new ArrayList<>()).add(entry);
       called.forEach(name -> callers.merge(name, 1, Integer::sum));
     });
     waiting.values().forEach(this::noteIfUncalled);

@@ -30,6 +30,7 @@ public sealed interface HeapObject
         HeapObject.LibraryObject {
 
   /** Returns the join of two versions of one object. */
+  @SuppressWarnings("ReferenceEquality") // Most objects are unchanged, and equals is deep.
   static HeapObject join(HeapObject left, HeapObject right) {
     if (left == right || left.equals(right)) {
       return left;

@@ -8,7 +8,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The differential test can only compile these on JDK 21 or newer. */
 final class RecordPatternsTest {
   @TempDir private Path root;
 

@@ -26,8 +26,8 @@ final class ModuleNames {
     this.modules = modules;
     for (ApplicationModule module : modules.withSources()) {
       for (String name : module.names()) {
-        exact.computeIfAbsent(Words.joined(name), unused -> new LinkedHashSet<>()).add(module);
-        core.computeIfAbsent(core(name, module), unused -> new LinkedHashSet<>()).add(module);
+        exact.computeIfAbsent(Words.joined(name), _ -> new LinkedHashSet<>()).add(module);
+        core.computeIfAbsent(core(name, module), _ -> new LinkedHashSet<>()).add(module);
       }
     }
   }

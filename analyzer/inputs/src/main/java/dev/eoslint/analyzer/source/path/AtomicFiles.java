@@ -32,7 +32,7 @@ public final class AtomicFiles {
     if (Files.exists(file) && !Files.isWritable(file)) {
       throw new AccessDeniedException(target.toString());
     }
-    createFolders(file.resolveSibling(""));
+    Files.createDirectories(file.resolveSibling(""));
     String suffix = Long.toHexString(ThreadLocalRandom.current().nextLong());
     Path unfinished = file.resolveSibling("." + file.getFileName() + "." + suffix);
     try {
@@ -63,13 +63,6 @@ public final class AtomicFiles {
     }
     if (!view.readAttributes().permissions().equals(old.permissions())) {
       view.setPermissions(old.permissions());
-    }
-  }
-
-  private static void createFolders(Path folder) throws IOException {
-    // Up to JDK 19 createDirectories takes a link to a folder for a file.
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder);
     }
   }
 

@@ -197,7 +197,6 @@ public record StoreAccess(
   /**
    * Returns the key space or the collection of MongoDB. Of other stores, only the kind is known.
    */
-  /** Returns the collection or key space that the call is about. */
   public Store store() {
     if (kind() != EffectKind.KEY_VALUE_STORE) {
       return new Store(

@@ -107,6 +107,7 @@ public sealed interface Operand {
   }
 
   /** The interpreter's values are equal if it knows the same of them, which proves nothing. */
+  @SuppressWarnings("ReferenceEquality")
   private static boolean isSame(Operand one, Operand other) {
     if (one instanceof Variable mine && other instanceof Variable theirs) {
       Optional<Term> term = mine.value.term();
