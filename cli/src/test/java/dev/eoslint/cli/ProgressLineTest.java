@@ -80,8 +80,7 @@ final class ProgressLineTest {
       IntStream.of(1, 2).forEach(drawAt);
       line.listener().modulesScheduled(3);
       line.listener().inModule("billing").moduleAnalyzed();
-      var unused =
-          line.listener().inModule("orders").begin("Orders.on", Site.startOf("Orders.java"));
+      var _ = line.listener().inModule("orders").begin("Orders.on", Site.startOf("Orders.java"));
       IntStream.of(seconds).forEach(drawAt);
     }
     drawAt.accept(600);

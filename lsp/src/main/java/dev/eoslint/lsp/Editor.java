@@ -81,7 +81,7 @@ final class Editor implements AutoCloseable {
               "workspace/didChangeWatchedFiles",
               new DidChangeWatchedFilesRegistrationOptions(watchers));
       // If the editor refuses, polling goes on.
-      CompletableFuture<Void> unused =
+      var _ =
           client
               .registerCapability(new RegistrationParams(List.of(registration)))
               .thenRun(() -> run(workspace::relyOnWatchers));
@@ -173,8 +173,7 @@ final class Editor implements AutoCloseable {
         () ->
             answer.complete(
                 recheck.join().map(done -> request.after(done, findings.get())).orElse(List.of()));
-    CompletableFuture<?> unused =
-        recheck.whenComplete((done, fault) -> run(() -> answering(answer, finish)));
+    var _ = recheck.whenComplete((done, fault) -> run(() -> answering(answer, finish)));
   }
 
   // Editors that know no workspace folders send only the root.

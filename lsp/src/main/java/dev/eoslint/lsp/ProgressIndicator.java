@@ -1,7 +1,6 @@
 package dev.eoslint.lsp;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import org.eclipse.lsp4j.ProgressParams;
 import org.eclipse.lsp4j.WorkDoneProgressBegin;
 import org.eclipse.lsp4j.WorkDoneProgressCreateParams;
@@ -50,7 +49,7 @@ final class ProgressIndicator {
     }
 
     void create() {
-      CompletableFuture<Void> unused =
+      var _ =
           client
               .createProgress(new WorkDoneProgressCreateParams(token))
               .thenRunAsync(this::begin, loop::run);

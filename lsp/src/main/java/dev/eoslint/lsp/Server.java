@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.eclipse.lsp4j.jsonrpc.Launcher;
 import org.eclipse.lsp4j.services.LanguageClient;
 
@@ -49,7 +48,7 @@ public final class Server {
               .validateMessages(true)
               .create();
       endpoints.connect(launcher.getRemoteProxy());
-      Future<Void> unused = launcher.startListening();
+      var _ = launcher.startListening();
       // It runs when the thread is free again, which is when the input has ended.
       reader.execute(endpoints::exit);
       return endpoints.awaitExit();

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.eclipse.lsp4j.ClientCapabilities;
@@ -93,7 +92,7 @@ final class TestEditor implements AutoCloseable {
             Channels.newOutputStream(toServer.sink()),
             threads,
             null);
-    Future<Void> unused = launcher.startListening();
+    var _ = launcher.startListening();
     remote = launcher.getRemoteEndpoint();
     server = launcher.getRemoteProxy();
     assertThat(get(server.initialize(params)).getServerInfo().getName()).isEqualTo("eoslint");

@@ -61,7 +61,7 @@ record AnalysisJvm(List<Path> classPath, List<String> userOptions, Optional<Path
                 .redirectOutput(Redirect.PIPE)
                 .start();
         // A JVM that rejects its options cannot delete the file itself.
-        var unused = process.onExit().thenRun(file.toFile()::delete);
+        var _ = process.onExit().thenRun(file.toFile()::delete);
         return new Started(process, archive);
       } catch (IOException failure) {
         Files.deleteIfExists(file);

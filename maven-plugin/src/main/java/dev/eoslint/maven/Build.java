@@ -252,7 +252,7 @@ final class Build {
 
   /** The local repository outlives {@code mvn clean}, and build servers keep it between runs. */
   private Optional<Path> cacheFolder() {
-    Path repository = session.getRepositorySession().getLocalRepository().getBasedir().toPath();
+    Path repository = session.getRepositorySession().getLocalRepository().getBasePath();
     return "off".equals(session.getSystemProperties().getProperty("env.EOSLINT_CACHE"))
         ? Optional.empty()
         : Optional.of(repository.toAbsolutePath().resolve(".cache/eoslint"));
@@ -306,8 +306,7 @@ final class Build {
           session.getPluginContext(execution.getMojoDescriptor().getPluginDescriptor(), top);
       @SuppressWarnings("unchecked")
       Map<Object, Object> shared =
-          (Map<Object, Object>)
-              context.computeIfAbsent(SHARED, unused -> new ConcurrentHashMap<>());
+          (Map<Object, Object>) context.computeIfAbsent(SHARED, _ -> new ConcurrentHashMap<>());
       return shared;
     }
   }

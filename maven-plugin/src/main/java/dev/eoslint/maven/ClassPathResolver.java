@@ -107,7 +107,7 @@ record ClassPathResolver(
   }
 
   private Path repository() {
-    return session.getLocalRepository().getBasedir().toPath().toAbsolutePath();
+    return session.getLocalRepository().getBasePath().toAbsolutePath();
   }
 
   private static String nameOf(Artifact artifact) {
@@ -178,9 +178,8 @@ record ClassPathResolver(
   }
 
   private Path fileOf(Artifact artifact) {
-    return artifact.getFile() != null
-        ? artifact.getFile().toPath().toAbsolutePath()
-        : repository()
-            .resolve(session.getLocalRepositoryManager().getPathForLocalArtifact(artifact));
+    return artifact.getPath() != null
+        ? artifact.getPath().toAbsolutePath()
+        : session.getLocalRepositoryManager().getAbsolutePathForLocalArtifact(artifact);
   }
 }

@@ -15,7 +15,7 @@ record LoggedOutputs(LocalOutputs outputs, RunProgress progress, Log log) implem
   public Transcript get(GoalOutput output) throws MojoExecutionException {
     CompletionService<Transcript> thread =
         new ExecutorCompletionService<>(work -> Daemons.of(work).start());
-    var unused = thread.submit(() -> outputs.get(output));
+    var _ = thread.submit(() -> outputs.get(output));
     try {
       return LoggedWait.until(thread::poll, progress::status, log).get();
     } catch (ExecutionException wrapped) {

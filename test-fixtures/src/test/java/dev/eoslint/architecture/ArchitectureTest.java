@@ -92,7 +92,7 @@ final class ArchitectureTest {
   private static final String GENERATED_GOAL = "HelpMojo";
 
   /** A room and the other rooms that it may know, beside the tables that all may read. */
-  private record Room(String name, List<String> knows) {
+  record Room(String name, List<String> knows) {
 
     Room(String name, String... knows) {
       this(name, List.of(knows));
@@ -193,7 +193,7 @@ final class ArchitectureTest {
   }
 
   /** A library, by its root package, and the only rooms that may know it. */
-  private record Library(String name, List<String> knownIn) {
+  record Library(String name, List<String> knownIn) {
 
     Library(String name, String... knownIn) {
       this(name, List.of(knownIn));

@@ -104,7 +104,7 @@ record CompiledExamples(Set<Element> used, List<Element> marked) {
                 && elements.getPackageOf(named).toString().startsWith("dev.eoslint.")) {
               used.add(named);
             }
-            return super.scan(tree, unused);
+            return super.scan(tree, null);
           }
         };
     units.forEach(unit -> scanner.scan(new TreePath(unit), null));

@@ -34,7 +34,7 @@ final class JsonOutcomeTest {
       }
       """;
 
-  private enum Json {
+  enum Json {
     JACKSON_2("com.fasterxml.jackson.databind.ObjectMapper", "writeValueAsString", "readValue"),
     JACKSON_3("tools.jackson.databind.json.JsonMapper", "writeValueAsString", "readValue"),
     GSON("com.google.gson.Gson", "toJson", "fromJson");

@@ -14,7 +14,7 @@ final class Application {
   private final Map<String, Map<String, String>> profiles = new LinkedHashMap<>();
 
   Map<String, String> profile(String name) {
-    return profiles.computeIfAbsent(name, unused -> new LinkedHashMap<>());
+    return profiles.computeIfAbsent(name, _ -> new LinkedHashMap<>());
   }
 
   Map<String, String> files(Plan plan, Choices choices) {

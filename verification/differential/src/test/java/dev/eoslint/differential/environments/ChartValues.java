@@ -24,7 +24,7 @@ final class ChartValues {
   }
 
   Map<String, Object> of(String environment) {
-    return overrides.computeIfAbsent(environment, unused -> map("replicaCount", 3));
+    return overrides.computeIfAbsent(environment, _ -> map("replicaCount", 3));
   }
 
   /** Gives each file its own part of a map, which Helm merges. */

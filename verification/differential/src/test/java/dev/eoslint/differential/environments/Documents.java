@@ -55,7 +55,7 @@ final class Documents {
       if (parts.length == 1) {
         tree.put(key, scalar(value));
       } else {
-        branches.computeIfAbsent(parts[0], unused -> new LinkedHashMap<>()).put(parts[1], value);
+        branches.computeIfAbsent(parts[0], _ -> new LinkedHashMap<>()).put(parts[1], value);
       }
     });
     branches.forEach(

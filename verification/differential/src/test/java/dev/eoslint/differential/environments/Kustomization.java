@@ -27,7 +27,7 @@ final class Kustomization {
   }
 
   void add(String list, Object entry) {
-    lists.computeIfAbsent(list, unused -> new ArrayList<>()).add(entry);
+    lists.computeIfAbsent(list, _ -> new ArrayList<>()).add(entry);
   }
 
   /** Adds a file to the folder, and returns the name by which to refer to it. */

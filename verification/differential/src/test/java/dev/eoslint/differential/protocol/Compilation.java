@@ -97,7 +97,7 @@ final class Compilation {
         return new SimpleJavaFileObject(URI.create("memory:/" + name), kind) {
           @Override
           public OutputStream openOutputStream() {
-            return classes.computeIfAbsent(name, unused -> new ByteArrayOutputStream());
+            return classes.computeIfAbsent(name, _ -> new ByteArrayOutputStream());
           }
         };
       }

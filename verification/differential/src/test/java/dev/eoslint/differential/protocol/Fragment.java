@@ -43,7 +43,7 @@ record Fragment(
         part = line.substring(3);
         parts.put(part, new ArrayList<>());
       } else {
-        parts.computeIfAbsent(part, unused -> new ArrayList<>()).add(line.strip());
+        parts.computeIfAbsent(part, _ -> new ArrayList<>()).add(line.strip());
       }
     }
     List<String> header = List.of(lines.get(0).split(" "));
