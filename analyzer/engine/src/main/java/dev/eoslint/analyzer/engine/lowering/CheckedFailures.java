@@ -14,8 +14,10 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,9 @@ final class CheckedFailures {
   /** The method that is being lowered, if it is in a transaction and lets such an exception out. */
   private @Nullable MethodSymbol method;
 
+  /** All such methods so far. */
+  private final Set<MethodSymbol> withFailures = new HashSet<>();
+
   CheckedFailures(Session session) {
     this.session = session;
   }
@@ -42,6 +47,9 @@ final class CheckedFailures {
     MethodSymbol caller = method;
     inTransaction |= advice.stream().anyMatch(CheckedFailures::isOfDatabase);
     method = inTransaction && CheckedExceptions.canLeave(entered) ? entered : null;
+    if (method != null) {
+      withFailures.add(method);
+    }
     Op lowered = body.get();
     inTransaction = before;
     method = caller;
@@ -107,7 +115,7 @@ final class CheckedFailures {
 
   private Optional<Step.Throws> failureOf(Expression code, MethodSymbol in, Scope scope) {
     // A method that was followed has failures of its own.
-    if (!targetsOf(code, scope).isEmpty() || callsReferencedMethod(code, in, scope)) {
+    if (!targetsOf(code, scope).isEmpty() || callsFollowedFunction(code, in, scope)) {
       return Optional.empty();
     }
     Optional<Checked> known = CheckedExceptions.of(code, in);
@@ -120,13 +128,30 @@ final class CheckedFailures {
             new Step.Throws(declared.lineage(), isOnlySourceOf(declared, code, in, scope)));
   }
 
-  /** Returns whether a call on a functional interface only runs methods that were followed. */
-  private boolean callsReferencedMethod(Expression code, MethodSymbol in, Scope scope) {
+  /** Returns whether a call on a functional interface only runs code that was followed. */
+  private boolean callsFollowedFunction(Expression code, MethodSymbol in, Scope scope) {
     List<Visit.Run> ran = visitOf(code, scope).map(Visit::ran).orElseGet(List::of);
     return !ran.isEmpty()
         && stepOf(code, scope).isEmpty()
         && in.part(code).callees().all(callee -> callee.declaration().body().isEmpty())
-        && ran.stream().map(Visit.Run::code).allMatch(this::isFollowedReference);
+        && ran.stream()
+            .map(Visit.Run::code)
+            .allMatch(function -> isFollowedReference(function) || hasOwnFailures(function));
+  }
+
+  /** Returns whether a function is a lambda that lacks no failure. Only statements get theirs. */
+  private boolean hasOwnFailures(Recording.Root function) {
+    if (!(function.closure().orElse(null) instanceof Expression.Lambda lambda)) {
+      return false;
+    }
+    return withFailures.stream()
+        .filter(in -> in.declaration().site().contains(lambda.site()))
+        .anyMatch(in -> {
+          Scope scope = Scope.of(in.owner(), function.frame().path());
+          return lambda.body() instanceof Statement.Block
+              || ownExpressions(lambda.body())
+                  .noneMatch(code -> targetsOf(code, scope).isEmpty() && mayFail(code, in, scope));
+        });
   }
 
   private boolean isFollowedReference(Recording.Root function) {
@@ -142,8 +167,11 @@ final class CheckedFailures {
     return !Failures.isAny(declared.name())
         && in.find(Expression.class)
             .filter(other -> !other.equals(code))
-            .noneMatch(
-                other -> isUnseen(other, scope) || CheckedExceptions.of(other, in).isPresent());
+            .noneMatch(other -> mayFail(other, in, scope));
+  }
+
+  private boolean mayFail(Expression code, MethodSymbol in, Scope scope) {
+    return isUnseen(code, scope) || CheckedExceptions.of(code, in).isPresent();
   }
 
   private boolean isUnseen(Expression code, Scope scope) {

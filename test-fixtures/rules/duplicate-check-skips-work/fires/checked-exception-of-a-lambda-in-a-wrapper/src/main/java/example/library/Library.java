@@ -1,0 +1,6 @@
+package example.library;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class Library {}
