@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.frontend.java.parse.ParsedJava;
 import dev.eoslint.analyzer.frontend.java.scan.Outline;
 import dev.eoslint.analyzer.frontend.java.scan.Preamble;
 import dev.eoslint.analyzer.frontend.java.scan.Tokens;
-import dev.eoslint.analyzer.frontend.java.simplify.Simplifier;
 import dev.eoslint.analyzer.frontend.java.sketch.MissingImports;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.JavaFile;
@@ -50,7 +49,7 @@ public final class JavaFrontend implements Frontend {
       // A decompiler writes some methods that do not parse. A call of one counts as unknown code.
       boolean isHelper = file.isInLibrary() && !file.matters();
       return new ParsedJava(
-          Simplifier.simplified(parsed.file()),
+          parsed.file(),
           parsed.notices().stream()
               .filter(notice -> !isHelper || !isInMethod(notice.site(), parsed.file().types()))
               .limit(1)

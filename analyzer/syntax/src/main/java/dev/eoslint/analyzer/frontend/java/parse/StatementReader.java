@@ -39,7 +39,8 @@ record StatementReader(Conversion conversion) {
     return new Statement.Block(
         conversion.site(block),
         Cleanups.expanded(
-            block.getStatements().stream().map(this::read).toList(), conversion.site(block)));
+            NamedConditions.inlined(block.getStatements().stream().map(this::read).toList()),
+            conversion.site(block)));
   }
 
   Statement read(com.github.javaparser.ast.stmt.Statement statement) {
