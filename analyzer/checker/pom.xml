@@ -27,7 +27,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <configuration>
-            <!-- Central requires Javadoc. That of JDK 17 fails on a link to a type in a record that it leaves out. -->
+            <!-- Central requires Javadoc, and this module has no API. -->
             <sourceFileIncludes>
               <include>dev/eoslint/analyzer/checker/value/Val.java</include>
             </sourceFileIncludes>
