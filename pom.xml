@@ -307,6 +307,13 @@
         <groupId>org.apache.maven.surefire</groupId>
         <artifactId>surefire-report-parser</artifactId>
         <version>${version.surefire}</version>
+        <exclusions>
+          <!-- The tests use the release that the product has. -->
+          <exclusion>
+            <groupId>org.codehaus.plexus</groupId>
+            <artifactId>plexus-utils</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
