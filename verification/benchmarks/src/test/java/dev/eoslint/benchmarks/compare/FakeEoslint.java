@@ -31,7 +31,8 @@ final class FakeEoslint {
       record CommandRun(Surroundings here) {
         int exitCode(Supplier<?> linter, String... line) throws Exception {
           if (!"off".equals(here.variables().get("EOSLINT_CACHE"))
-              || System.getProperty("jdk.console") == null
+              || !java.lang.management.ManagementFactory.getRuntimeMXBean().getInputArguments()
+                  .contains("-XX:+ErrorFileToStderr")
               || !Files.exists(here.folder().resolve(".git"))) return 9;
           Path log = Path.of(new String(Main.class.getResourceAsStream("/log").readAllBytes()));
           Files.writeString(log, ProcessHandle.current().pid() + " " + String.join(" ", line) + "\\n",
