@@ -40,7 +40,7 @@ final class GeneratedSources {
     return asked
         .computeIfAbsent(qualifiedName, this::textOf)
         .map(text ->
-            new JavaFileParser().parseDeclarations(new SourceText(qualifiedName + ".java", text)))
+            new JavaFileParser().parse(new SourceText(qualifiedName + ".java", text)).file())
         .filter(file -> file.packageName().equals(ClassPath.packageOf(qualifiedName)));
   }
 
