@@ -34,7 +34,7 @@ final class CheckedFailures {
   /** The method that is being lowered, if it is in a transaction and lets such an exception out. */
   private @Nullable MethodSymbol method;
 
-  /** All such methods so far. */
+  /** The methods whose statements have been given their failures. */
   private final Set<MethodSymbol> withFailures = new HashSet<>();
 
   CheckedFailures(Session session) {
@@ -139,7 +139,10 @@ final class CheckedFailures {
             .allMatch(function -> isFollowedReference(function) || hasOwnFailures(function));
   }
 
-  /** Returns whether a function is a lambda that lacks no failure. Only statements get theirs. */
+  /**
+   * Returns whether a function is a lambda whose checked exceptions are simulated in its own code.
+   * Those of an expression body are not, unless they come from a method that was followed.
+   */
   private boolean hasOwnFailures(Recording.Root function) {
     if (!(function.closure().orElse(null) instanceof Expression.Lambda lambda)) {
       return false;

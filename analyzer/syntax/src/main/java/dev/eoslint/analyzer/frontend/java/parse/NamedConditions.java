@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class NamedConditions {
   private NamedConditions() {}
 
-  /** Returns the statements of a block, with each such pair as one. */
+  /** Returns the statements of a block, with each such variable moved into its {@code if}. */
   static List<Statement> inlined(List<Statement> block) {
     if (block.stream().allMatch(statement -> flagOf(statement).isEmpty())) {
       return block;
