@@ -91,13 +91,16 @@ record ClassPathResolver(
     }
   }
 
-  private static Optional<Artifact> culpritOf(Exception error) {
+  /**
+   * Returns the dependency that an error is about. Maven may wrap it, as it collects on threads.
+   */
+  private static Optional<Artifact> culpritOf(Throwable error) {
     if (error instanceof ArtifactDescriptorException pom) {
       return Optional.of(pom.getResult().getRequest().getArtifact());
     }
     return error instanceof VersionRangeResolutionException range
         ? Optional.of(range.getResult().getRequest().getArtifact())
-        : Optional.empty();
+        : Optional.ofNullable(error.getCause()).flatMap(ClassPathResolver::culpritOf);
   }
 
   /** Only the name of the file counts, and a version range is no valid name on every system. */
