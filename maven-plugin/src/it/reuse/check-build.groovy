@@ -13,7 +13,9 @@ def verify = { String... options ->
   def log = process.inputStream.getText('UTF-8')
   println log
   assert process.waitFor() == 1
-  [reused: log.contains('an earlier run is reused'), problems: log.readLines().grep(~/\[(WARNING|ERROR)].*/), report: sarif.text]
+  // Maven's summary of a failed module has its time.
+  def problems = log.readLines().grep(~/\[(WARNING|ERROR)].*/)*.replaceFirst(/FAILURE \[.*]$/, 'FAILURE')
+  [reused: log.contains('an earlier run is reused'), problems: problems, report: sarif.text]
 }
 
 // The invoker's own build has not used the cache.

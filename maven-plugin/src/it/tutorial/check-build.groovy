@@ -36,7 +36,7 @@ def type = { String command, List<String> shown ->
     def pattern = line.split(/\.\.\./, -1).collect { Pattern.quote(it) }.join('.*')
     assert printed.any { it ==~ pattern }: "'$command' does not print this line, or not in this order: $line"
   }
-  assert outcome.exitCode == ('[INFO] BUILD FAILURE' in shown ? 1 : 0)
+  assert outcome.exitCode == ('[ERROR] BUILD FAILURE' in shown ? 1 : 0)
 }
 // The first and last line of the block find its place in the file.
 def edit = { File file, List<String> block ->
