@@ -875,6 +875,8 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
+                  <!-- The fonts would add 4 MB to each jar. -->
+                  <additionalOptions>--no-fonts</additionalOptions>
                   <!-- Error Prone checks the comments. -->
                   <doclint>none</doclint>
                   <detectOfflineLinks>false</detectOfflineLinks>
