@@ -60,7 +60,8 @@
     <version.key-table.kafka-4.0>4.0.2</version.key-table.kafka-4.0>
     <version.key-table.kafka-4.4>4.4.0</version.key-table.kafka-4.4>
     <version.key-table.slf4j>2.0.17</version.key-table.slf4j>
-    <version.maven>3.10.3</version.maven>
+    <!-- The API of the plugin, which also runs in the Maven 3.9 that IDEs embed. -->
+    <version.maven>3.9.16</version.maven>
     <version.maven-plugin-tools>3.16.0</version.maven-plugin-tools>
     <version.picocli>4.7.7</version.picocli>
     <!-- The release that spring-kafka is built with. -->
@@ -301,7 +302,7 @@
       <dependency>
         <groupId>org.apache.maven.resolver</groupId>
         <artifactId>maven-resolver-api</artifactId>
-        <version>2.0.27</version>
+        <version>1.9.27</version>
       </dependency>
       <dependency>
         <groupId>org.apache.maven.surefire</groupId>

@@ -6,7 +6,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 readonly installed=$scratch/eoslint
 # The local Maven repository of a user who has never had eoslint.
 readonly downloads=$scratch/downloads
-readonly maven_versions=(3.10.0 3.10.3 4.0.0-rc-4)
+readonly maven_versions=(3.9.16 3.10.3 4.0.0-rc-4)
 readonly finding=auto-commit-in-transactional-loop
 readonly compile_first="Run 'mvn compile' or 'gradle classes' first"
 # Sources whose only warning needs strict mode.

@@ -15,7 +15,7 @@
   <description>Goals that run eoslint in a Maven build.</description>
 
   <prerequisites>
-    <maven>3.10.0</maven>
+    <maven>3.9.0</maven>
   </prerequisites>
 
   <dependencies>

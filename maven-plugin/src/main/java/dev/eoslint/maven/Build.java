@@ -252,7 +252,7 @@ final class Build {
 
   /** The local repository outlives {@code mvn clean}, and build servers keep it between runs. */
   private Optional<Path> cacheFolder() {
-    Path repository = session.getRepositorySession().getLocalRepository().getBasePath();
+    Path repository = session.getRepositorySession().getLocalRepository().getBasedir().toPath();
     return "off".equals(session.getSystemProperties().getProperty("env.EOSLINT_CACHE"))
         ? Optional.empty()
         : Optional.of(repository.toAbsolutePath().resolve(".cache/eoslint"));

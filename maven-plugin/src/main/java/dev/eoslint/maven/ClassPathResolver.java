@@ -110,7 +110,7 @@ record ClassPathResolver(
   }
 
   private Path repository() {
-    return session.getLocalRepository().getBasePath().toAbsolutePath();
+    return session.getLocalRepository().getBasedir().toPath().toAbsolutePath();
   }
 
   private static String nameOf(Artifact artifact) {
@@ -181,8 +181,9 @@ record ClassPathResolver(
   }
 
   private Path fileOf(Artifact artifact) {
-    return artifact.getPath() != null
-        ? artifact.getPath().toAbsolutePath()
-        : session.getLocalRepositoryManager().getAbsolutePathForLocalArtifact(artifact);
+    return artifact.getFile() != null
+        ? artifact.getFile().toPath().toAbsolutePath()
+        : repository()
+            .resolve(session.getLocalRepositoryManager().getPathForLocalArtifact(artifact));
   }
 }

@@ -68,15 +68,14 @@ final class ClassPathResolverTest {
           }
           return result;
         };
-    DefaultRepositorySystemSession session = new DefaultRepositorySystemSession(_ -> false);
+    DefaultRepositorySystemSession session = new DefaultRepositorySystemSession();
     session.setLocalRepositoryManager(
         stub(
             LocalRepositoryManager.class,
             (method, arguments) ->
                 method.equals("getRepository")
-                    ? new LocalRepository(repository)
-                    : repository.resolve(
-                        "gone-" + ((Artifact) arguments[0]).getVersion() + ".jar")));
+                    ? new LocalRepository(repository.toFile())
+                    : "gone-" + ((Artifact) arguments[0]).getVersion() + ".jar"));
     MavenProject project = new MavenProject();
     project.getModel().addDependency(new org.apache.maven.model.Dependency());
     return new ClassPathResolver(session, resolver, Set.of("inn:booking", "inn:shared"))
@@ -88,7 +87,7 @@ final class ClassPathResolverTest {
     if (filter.accept(node, List.of())) {
       asked.add(name);
       if (!name.equals("gone")) {
-        node.setArtifact(node.getArtifact().setPath(fetched(name)));
+        node.setArtifact(node.getArtifact().setFile(fetched(name).toFile()));
       }
     }
     node.getChildren().forEach(child -> fetch(child, filter));
