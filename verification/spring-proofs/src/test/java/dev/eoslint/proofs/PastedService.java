@@ -175,8 +175,16 @@ final class PastedService {
   private Path compile() throws IOException, InterruptedException {
     List<Path> sources = write();
     Path output = Files.createDirectories(root.resolve("target/classes"));
+    // Older releases of Spring cannot read newer class files.
     List<String> options =
-        List.of("-parameters", "-proc:none", "-cp", release.classPath(), "-d", output.toString());
+        List.of(
+            "--release=17",
+            "-parameters",
+            "-proc:none",
+            "-cp",
+            release.classPath(),
+            "-d",
+            output.toString());
     StringWriter errors = new StringWriter();
     try (StandardJavaFileManager files =
         COMPILER.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
