@@ -20,9 +20,19 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <configuration>
+            <!-- The types that are marked as API. -->
             <sourceFileIncludes>
-              <include>dev/eoslint/analyzer/kafka/*.java</include>
-              <include>dev/eoslint/analyzer/model/**/*.java</include>
+              <include>dev/eoslint/analyzer/model/Api.java</include>
+              <include>dev/eoslint/analyzer/model/ClientConfig.java</include>
+              <include>dev/eoslint/analyzer/model/Consumer.java</include>
+              <include>dev/eoslint/analyzer/model/Counterexample.java</include>
+              <include>dev/eoslint/analyzer/model/CoverageGap.java</include>
+              <include>dev/eoslint/analyzer/model/EvidenceClass.java</include>
+              <include>dev/eoslint/analyzer/model/Grounds.java</include>
+              <include>dev/eoslint/analyzer/model/KafkaApplication.java</include>
+              <include>dev/eoslint/analyzer/model/Producer.java</include>
+              <include>dev/eoslint/analyzer/model/Site.java</include>
+              <include>dev/eoslint/analyzer/model/guarantee/*Verdict.java</include>
               <include>dev/eoslint/analyzer/rule/*.java</include>
             </sourceFileIncludes>
           </configuration>
