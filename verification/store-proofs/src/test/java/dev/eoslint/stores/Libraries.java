@@ -74,8 +74,16 @@ final class Libraries {
   String compile(Path sources, String classPath, Path classes) throws IOException {
     FileSystemUtils.deleteRecursively(classes);
     Files.createDirectories(classes);
+    // Older releases of Spring cannot read newer class files.
     List<String> options =
-        List.of("-parameters", "-proc:none", "-cp", classPath, "-d", classes.toString());
+        List.of(
+            "--release=17",
+            "-parameters",
+            "-proc:none",
+            "-cp",
+            classPath,
+            "-d",
+            classes.toString());
     StringWriter errors = new StringWriter();
     try (Stream<Path> all = Files.walk(sources)) {
       var units =
