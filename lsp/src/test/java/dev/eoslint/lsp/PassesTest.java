@@ -107,6 +107,8 @@ final class PassesTest extends GatedTestBase {
     editor.synced();
     editor.replace(project.consumer(), "group.id", "# why\ngroup.id");
     editor.save(project.consumer());
+    // The text that the first pass has read must outlast a collection, since the file has changed.
+    System.gc();
 
     assertThat(editor.hover(project.consumer(), "true")).isNotNull();
     assertThat(editor.actions(project.consumer(), "true")).hasSize(3);

@@ -37,6 +37,9 @@ final class Revision {
   private volatile @Nullable Search lastSearch;
   private volatile WeakReference<@Nullable SourceText> text = new WeakReference<>(null);
 
+  /** The text of a file that matters. Its fixes are made later, when the file may have changed. */
+  private volatile @Nullable SourceText pinned;
+
   private record Search(List<String> words, boolean found) {}
 
   /**
@@ -110,12 +113,13 @@ final class Revision {
   }
 
   SourceText text() {
-    SourceText kept = text.get();
+    SourceText kept = pinned != null ? pinned : text.get();
     if (kept != null) {
       return kept;
     }
     SourceText read = decoded();
     text = new WeakReference<>(read);
+    pinned = file.matters() && !file.isInLibrary() ? read : null;
     return read;
   }
 
