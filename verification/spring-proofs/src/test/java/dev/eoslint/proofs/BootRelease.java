@@ -31,8 +31,23 @@ final class BootRelease {
     this.artifacts = List.of(artifacts);
   }
 
+  /** Returns the highest release that Maven finds, which may be a milestone. */
+  static BootRelease newest() throws IOException, InterruptedException {
+    Path jar = new BootRelease("[4.2,999)").jar("spring-boot");
+    return new BootRelease(jar.getParent().getFileName().toString());
+  }
+
+  /** Returns the jar of an artifact in the local repository. */
+  Path jar(String artifact) throws IOException, InterruptedException {
+    return Stream.of(classPath().split(File.pathSeparator, 0))
+        .map(Path::of)
+        .filter(jar -> jar.getParent().getParent().endsWith(artifact))
+        .findFirst()
+        .orElseThrow();
+  }
+
   boolean isAtLeast(String minor) {
-    return version.compareTo(minor) >= 0;
+    return version.replace("[", "").compareTo(minor) >= 0;
   }
 
   String pom() {
@@ -49,6 +64,7 @@ final class BootRelease {
         <version>%s</version>
       </parent>
       <artifactId>relay</artifactId>
+      <version>1</version>
       <dependencies>
     %s  </dependencies>
     </project>

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URL;
@@ -65,6 +66,9 @@ final class PastedService {
       org.springframework.util.backoff.FixedBackOff
       """;
 
+  private static final String READ_COMMITTED =
+      "spring.kafka.consumer.isolation-level=read_committed";
+
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
   private final BootRelease release;
@@ -84,12 +88,17 @@ final class PastedService {
         .with("spring.kafka.consumer.group-id=" + name)
         .with("spring.kafka.consumer.auto-offset-reset=earliest")
         .with("spring.kafka.consumer.fetch-max-wait=20ms")
-        .with("spring.kafka.consumer.isolation-level=read_committed")
+        .with(READ_COMMITTED)
         .with("spring.kafka.listener.poll-timeout=100ms");
   }
 
   PastedService with(String property) {
     properties.add(property);
+    return this;
+  }
+
+  PastedService withoutIsolationLevel() {
+    properties.remove(READ_COMMITTED);
     return this;
   }
 
@@ -142,8 +151,22 @@ final class PastedService {
         .text();
   }
 
-  /** Compiles and starts the service, and returns its context. */
-  AutoCloseable start() throws Exception {
+  /** A service that has started, with its Spring context. */
+  record Running(Closeable context, URLClassLoader loader) implements Closeable {
+    Object bean(String name) throws ReflectiveOperationException {
+      return context.getClass().getMethod("getBean", String.class).invoke(context, name);
+    }
+
+    @Override
+    public void close() throws IOException {
+      try (loader) {
+        context.close();
+      }
+    }
+  }
+
+  /** Compiles and starts the service. */
+  Running start() throws Exception {
     URL[] folders = {compile().toUri().toURL(), root.resolve("src/main/resources").toUri().toURL()};
     URLClassLoader loader = new URLClassLoader(folders, release.loader());
     String[] arguments = {
@@ -156,17 +179,13 @@ final class PastedService {
     ClassLoader outer = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);
     try {
-      AutoCloseable context =
-          (AutoCloseable)
+      Closeable context =
+          (Closeable)
               loader
                   .loadClass("org.springframework.boot.SpringApplication")
                   .getMethod("run", Class.class, String[].class)
                   .invoke(null, loader.loadClass("example.App"), arguments);
-      return () -> {
-        try (loader) {
-          context.close();
-        }
-      };
+      return new Running(context, loader);
     } finally {
       thread.setContextClassLoader(outer);
     }

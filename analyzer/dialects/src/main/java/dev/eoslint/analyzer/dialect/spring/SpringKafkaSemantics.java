@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringNames;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.boot.BootPropertiesSemantics;
+import dev.eoslint.analyzer.dialect.spring.boot.ConfigBuilderSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.FactorySemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.listener.ContainerSemantics;
@@ -30,13 +31,15 @@ final class SpringKafkaSemantics implements ThirdPartySemantics {
     FactCollector facts = module.facts();
     this.configurations = module.configurations();
     this.containers = new ContainerSemantics(facts);
+    BootPropertiesSemantics properties = new BootPropertiesSemantics(configurations);
     this.parts =
         List.of(
             new FactorySemantics(module, beans, producers),
             new TemplateSemantics(module),
             containers,
             new AcknowledgmentSemantics(facts),
-            new BootPropertiesSemantics(configurations));
+            properties,
+            new ConfigBuilderSemantics(properties));
   }
 
   @Override

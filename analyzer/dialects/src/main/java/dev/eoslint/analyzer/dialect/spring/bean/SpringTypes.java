@@ -43,6 +43,13 @@ public final class SpringTypes {
   public static final String SEND_TO = "org.springframework.messaging.handler.annotation.SendTo";
   public static final String ENVIRONMENT = "org.springframework.core.env.Environment";
 
+  /** Builds the maps of Boot's properties, since Boot 4.2. */
+  public static final String CONFIG_BUILDER =
+      "org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder";
+
+  /** What {@link #CONFIG_BUILDER} returns for one kind of client. */
+  public static final String CLIENT_CONFIG_BUILDER = CONFIG_BUILDER + ".ConfigBuilder";
+
   /** Attribute of templates and transaction managers: their producer factory. */
   public static final String FACTORY_ATTRIBUTE = "producer factory";
 
@@ -145,6 +152,8 @@ public final class SpringTypes {
         || name.startsWith("org.springframework.stereotype.")
         || name.equals(ENVIRONMENT)
         || isBootProperties(name)
+        || name.equals(CONFIG_BUILDER)
+        || name.equals(CLIENT_CONFIG_BUILDER)
         || isBootConfigurer(name);
   }
 

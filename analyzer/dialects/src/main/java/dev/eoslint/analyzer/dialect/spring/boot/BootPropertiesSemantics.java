@@ -7,7 +7,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
-import dev.eoslint.analyzer.engine.state.HeapObject;
+import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.kafka.ClientRole;
@@ -36,6 +36,13 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
   private static final Set<String> GROUPS =
       Set.of("Admin", "Consumer", "Listener", "Producer", "Streams", "Template");
 
+  private static final Map<String, ClientRole> BUILT_BY =
+      Map.of(
+          "buildConsumerProperties", ClientRole.CONSUMER,
+          "buildProducerProperties", ClientRole.PRODUCER,
+          "buildStreamsProperties", ClientRole.STREAMS,
+          "buildAdminProperties", ClientRole.ADMIN);
+
   private final Configurations configurations;
   private boolean setterCalled;
 
@@ -45,30 +52,36 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
 
   @Override
   public Optional<AbstractValue> call(Invocation invocation) {
-    // An instance that the application creates itself holds other properties.
-    Optional<JavaType> type =
-        invocation
-            .receiverAs(HeapObject.LibraryObject.class)
-            .map(HeapObject.LibraryObject::type)
-            .filter(known -> SpringTypes.isBootProperties(known.name()));
-    if (type.isEmpty()) {
+    Optional<LibraryObject> holder =
+        invocation.receiver().flatMap(value -> bound(value, invocation.state()));
+    if (holder.isEmpty()) {
       return Optional.empty();
     }
     String method = invocation.method();
     setterCalled |= method.startsWith("set");
     return BeanProperties.ofGetter(method)
         .filter(any -> invocation.arguments().isEmpty())
-        .map(property -> read(type.get(), Words.capitalized(property), invocation))
-        .or(() -> build(type.get(), invocation));
+        .map(property -> read(holder.get(), Words.capitalized(property), invocation))
+        .or(() -> build(holder.get(), invocation));
   }
 
-  private AbstractValue read(JavaType holder, String property, Invocation invocation) {
+  /**
+   * Returns the properties or their group that {@code value} is, if Boot has bound them. An
+   * instance that the application creates itself holds other properties.
+   */
+  static Optional<LibraryObject> bound(AbstractValue value, State state) {
+    return state
+        .object(value, LibraryObject.class)
+        .filter(object -> SpringTypes.isBootProperties(object.type().name()));
+  }
+
+  private AbstractValue read(LibraryObject holder, String property, Invocation invocation) {
     State state = invocation.state();
     if (GROUPS.contains(property)) {
       return state.reference(
           SpringTypes.provided(
-              JavaType.library(holder.name() + "." + property),
-              ownPrefix(invocation)
+              JavaType.library(holder.type().name() + "." + property),
+              ownPrefix(holder)
                   .map(prefix ->
                       Map.of(
                           SpringTypes.PREFIX_ATTRIBUTE,
@@ -76,7 +89,7 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
                               prefix + "." + property.toLowerCase(Locale.ROOT), invocation.site())))
                   .orElseGet(Map::of)));
     }
-    String group = groupOf(holder, invocation);
+    String group = groupOf(holder);
     if (property.equals("Properties")) {
       return Execution.of(invocation)
           .singleton(group, () -> state.reference(freeProperties(group)));
@@ -96,16 +109,15 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
   }
 
   /** Returns {@code spring.kafka.producer} for the type {@code KafkaProperties.Producer}. */
-  private static String groupOf(JavaType holder, Invocation call) {
-    return ownPrefix(call)
-        .orElse(
-            GROUPS.contains(holder.simpleName())
-                ? ROOT + "." + holder.simpleName().toLowerCase(Locale.ROOT)
-                : ROOT);
+  static String groupOf(LibraryObject holder) {
+    String name = holder.type().simpleName();
+    return ownPrefix(holder)
+        .orElse(GROUPS.contains(name) ? ROOT + "." + name.toLowerCase(Locale.ROOT) : ROOT);
   }
 
-  private static Optional<String> ownPrefix(Invocation call) {
-    return call.receiverAttribute(SpringTypes.PREFIX_ATTRIBUTE).flatMap(AbstractValue::text);
+  private static Optional<String> ownPrefix(LibraryObject holder) {
+    return Optional.ofNullable(holder.attributes().get(SpringTypes.PREFIX_ATTRIBUTE))
+        .flatMap(AbstractValue::text);
   }
 
   private ConfigMap freeProperties(String group) {
@@ -122,34 +134,42 @@ public final class BootPropertiesSemantics implements LibrarySemantics {
             .toList());
   }
 
-  private Optional<AbstractValue> build(JavaType holder, Invocation invocation) {
+  private Optional<AbstractValue> build(LibraryObject holder, Invocation call) {
+    boolean groupOnly = call.method().equals("buildProperties");
+    String method = groupOnly ? "build" + holder.type().simpleName() + "Properties" : call.method();
+    return Optional.ofNullable(BUILT_BY.get(method))
+        .flatMap(role ->
+            groupOnly
+                ? map(holder, groupOf(holder), role, call).map(ProfileMaps::withoutCommonProperties)
+                : mapFor(role, holder, call))
+        .map(call.state()::reference);
+  }
+
+  /** Returns the map that {@code properties} hold for a kind of client, common ones included. */
+  Optional<ConfigMap> mapFor(ClientRole role, LibraryObject properties, Invocation call) {
+    String group = groupOf(properties) + "." + role.name().toLowerCase(Locale.ROOT);
+    return map(properties, group, role, call);
+  }
+
+  private Optional<ConfigMap> map(
+      LibraryObject holder, String group, ClientRole role, Invocation call) {
     SpringEnvironment environment = configurations.springEnvironment();
-    boolean groupOnly = invocation.method().equals("buildProperties");
+    String prefix = groupOf(holder);
     List<ClientConfig> configs =
-        switch (groupOnly ? "build" + holder.simpleName() + "Properties" : invocation.method()) {
-          case "buildConsumerProperties" -> BootSettings.consumers(environment);
-          case "buildProducerProperties" -> BootSettings.producerProperties(environment);
-          case "buildStreamsProperties" -> BootSettings.streams(environment);
-          case "buildAdminProperties" -> BootSettings.admins(environment);
-          default -> List.of();
-        };
+        ownPrefix(holder).isPresent()
+            ? BootSettings.under(prefix, group, role, environment)
+            : switch (role) {
+              case CONSUMER -> BootSettings.consumers(environment);
+              case PRODUCER -> BootSettings.producerProperties(environment);
+              case STREAMS -> BootSettings.streams(environment);
+              case ADMIN -> BootSettings.admins(environment);
+            };
     if (configs.isEmpty()) {
       return Optional.empty();
     }
-    ClientRole role = configs.get(0).role();
-    String prefix = groupOf(holder, invocation);
-    String group = groupOnly ? prefix : prefix + "." + role.name().toLowerCase(Locale.ROOT);
-    ConfigMap map =
-        ProfileMaps.builtByBoot(
-            ownPrefix(invocation).isPresent()
-                ? BootSettings.under(prefix, group, role, environment)
-                : configs,
-            invocation.site());
-    if (groupOnly) {
-      map = ProfileMaps.withoutCommonProperties(map);
-    }
-    map = withChanges(withChanges(map, prefix, invocation.state()), group, invocation.state());
-    return Optional.of(invocation.state().reference(setterCalled ? map.overwritten() : map));
+    ConfigMap map = ProfileMaps.builtByBoot(configs, call.site());
+    map = withChanges(withChanges(map, prefix, call.state()), group, call.state());
+    return Optional.of(setterCalled ? map.overwritten() : map);
   }
 
   /**

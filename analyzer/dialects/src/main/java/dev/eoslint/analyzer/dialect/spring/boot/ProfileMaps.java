@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class ProfileMaps {
 
-  private static final String SERVERS = "bootstrap.servers";
+  static final String SERVERS = "bootstrap.servers";
 
   private ProfileMaps() {}
 
@@ -110,7 +110,11 @@ public final class ProfileMaps {
 
   static ConfigMap withoutCommonProperties(ConfigMap map) {
     Map<String, ConfigMap.Entry> entries = new LinkedHashMap<>(map.entries());
-    entries.values().removeIf(entry -> entry.spelling().startsWith(BootSettings.COMMON));
+    entries
+        .values()
+        .removeIf(entry ->
+            entry.spelling().startsWith(BootSettings.COMMON)
+                || entry.spelling().equals(BootSettings.SERVERS));
     return new ConfigMap(entries, map.complete(), map.others(), map.beginning(), map.unseen());
   }
 

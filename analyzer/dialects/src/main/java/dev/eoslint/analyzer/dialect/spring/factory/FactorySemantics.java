@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.UnusedObjects;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
+import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.ConfigView;
@@ -59,12 +60,14 @@ public final class FactorySemantics implements LibrarySemantics {
   private Optional<AbstractValue> onFactory(ClientFact factory, Invocation invocation) {
     switch (invocation.method()) {
       case "getConfigurationProperties" -> {
+        ConfigMap map = ProfileMaps.of(factory.configs(), invocation.site());
+        // A producer factory takes the id out of its map, as the prefix.
+        boolean produces =
+            factory.configs().stream().anyMatch(config -> config.role() == ClientRole.PRODUCER);
         return Optional.of(
             invocation
                 .state()
-                .reference(
-                    ProfileMaps.of(factory.configs(), invocation.site())
-                        .without(ProducerFactories.TRANSACTIONAL_ID)));
+                .reference(produces ? map.without(ProducerFactories.TRANSACTIONAL_ID) : map));
       }
       case "updateConfigs" -> update(factory, invocation);
       case "removeConfig" -> Overrides.UNKNOWN.applyTo(factory);
