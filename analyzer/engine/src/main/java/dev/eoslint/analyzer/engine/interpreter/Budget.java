@@ -1,5 +1,8 @@
 package dev.eoslint.analyzer.engine.interpreter;
 
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -14,6 +17,12 @@ public final class Budget {
   /** The steps of each entry point. */
   public static final int STEPS = 200_000;
 
+  /**
+   * The steps that the running methods then have to get to their ends. Without them, one long call
+   * would hide the poll, the commit and the settings around it.
+   */
+  static final int STEPS_TO_FINISH = 50_000;
+
   /** The steps that each entry point has besides, for {@link ExactRuns}. */
   static final int EXACT_STEPS = 60_000;
 
@@ -22,6 +31,7 @@ public final class Budget {
 
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
+  private final Set<MethodSymbol> enteredLate = new HashSet<>();
   private int taken;
   private int callLimit = UNLIMITED;
   private boolean extended;
@@ -50,13 +60,22 @@ public final class Budget {
       if (takenExactly > exactLimit) {
         throw new ExactRuns.Abandoned();
       }
-      return !isSpent();
+      return hasStepsLeft();
     }
     taken++;
     if (taken > callLimit) {
       throw new CallTooLong();
     }
-    return !isSpent();
+    return hasStepsLeft();
+  }
+
+  private boolean hasStepsLeft() {
+    return taken < STEPS + STEPS_TO_FINISH;
+  }
+
+  /** Notes a call after the steps are spent; returns whether it is the first of this method. */
+  boolean enterLate(MethodSymbol method) {
+    return enteredLate.add(method);
   }
 
   /** Counts work that is no statement or expression, but can be asked for as often. */
@@ -121,6 +140,7 @@ public final class Budget {
   }
 
   void refill() {
+    enteredLate.clear();
     takenExactly = 0;
     taken = 0;
   }

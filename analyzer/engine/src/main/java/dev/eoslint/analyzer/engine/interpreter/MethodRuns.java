@@ -78,7 +78,7 @@ final class MethodRuns {
       recursion.note(method, self, arguments, at.state());
       return unseen;
     }
-    if (interpreter.budget().isSpent() || method.declaration().body().isEmpty()) {
+    if (method.declaration().body().isEmpty()) {
       return leaveOut(method, arguments, at);
     }
 
@@ -86,6 +86,7 @@ final class MethodRuns {
     Optional<AbstractValue> result;
     // What is left of a broken method can still show a mistake in a file about Kafka.
     if (tooDeep
+        || isTooLate(method)
         || (method.declaration().isUnreadable()
             && method.owner().source().filter(SourceFile::matters).isEmpty())) {
       result = Optional.empty();
@@ -117,6 +118,22 @@ final class MethodRuns {
       havoc.assume(method, self, arguments, site, at.state());
     }
     return result.orElseGet(() -> leaveOut(method, arguments, at));
+  }
+
+  /**
+   * Returns whether the steps are spent for a call. Accessors still run, and so does the first call
+   * of a method that leads to a client, since it may commit the transaction.
+   */
+  private boolean isTooLate(MethodSymbol method) {
+    return interpreter.budget().isSpent()
+        && !isAccessor(method)
+        && !(interpreter.relevance().leadsToClient(method)
+            && interpreter.budget().enterLate(method));
+  }
+
+  private static boolean isAccessor(MethodSymbol method) {
+    return method.declaration().body().filter(body -> body.statements().size() > 1).isEmpty()
+        && method.find(Expression.Call.class).findAny().isEmpty();
   }
 
   private Optional<AbstractValue> runUnlessRepeated(

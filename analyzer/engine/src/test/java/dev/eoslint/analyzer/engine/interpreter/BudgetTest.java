@@ -11,7 +11,7 @@ final class BudgetTest {
   @Test
   void everyEntryPointGetsTheSameSteps() {
     for (int entryPoint = 0; entryPoint < 100; entryPoint++) {
-      assertThat(spendAll()).isEqualTo(Budget.STEPS);
+      assertThat(spendAll()).isEqualTo(Budget.STEPS + Budget.STEPS_TO_FINISH);
     }
   }
 

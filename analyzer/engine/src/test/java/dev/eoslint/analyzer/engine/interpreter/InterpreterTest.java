@@ -110,7 +110,7 @@ final class InterpreterTest {
   }
 
   @Test
-  void aRootThatCausesTooMuchWorkIsGivenUp() {
+  void aRootThatCausesTooMuchWorkGetsToItsEndWithoutLongCalls() {
     // Each call has another argument and seems to lead to a client, so that all of them run.
     String calls =
         IntStream.range(0, Budget.STEPS / 1_000)
@@ -121,7 +121,7 @@ final class InterpreterTest {
             .with(
                 """
                 final class Main {
-                  public static void main(String[] args) { %s see("too late"); }
+                  public static void main(String[] args) { %s see("at the end"); }
                   static void spend(int number) { if (false) see(number); %s }
                 }
                 """
@@ -136,7 +136,7 @@ final class InterpreterTest {
                 """)
             .run();
 
-    assertThat(probe.values()).containsExactly("in time");
+    assertThat(probe.values()).containsExactly("at the end", "in time");
     assertThat(probe.exhausted()).contains("Main.main");
   }
 
