@@ -96,6 +96,6 @@ record PresumedFiles(Workspace workspace, Deployments deployments, KafkaApplicat
         "This decides %s only if Spring Boot searches the folder that it is mounted in, which no file shows."
             .formatted(setting.key()),
         "State the container's 'workingDir', or name the folder in SPRING_CONFIG_ADDITIONAL_LOCATION.",
-        true);
+        UnattachedSetting.Basis.PRESUMED);
   }
 }

@@ -12,7 +12,6 @@ import java.util.Set;
  * @param onlyInTransactions whether it is of no account unless one of them is transactional
  * @param reason a sentence on what is not known
  * @param step a sentence on what settles it
- * @param presumed whether the analysis has taken its value, although it may not hold
  */
 public record UnattachedSetting(
     MainSetting setting,
@@ -21,7 +20,17 @@ public record UnattachedSetting(
     boolean onlyInTransactions,
     String reason,
     String step,
-    boolean presumed) {
+    Basis basis) {
+
+  /** What is known of its value. */
+  public enum Basis {
+    /** The place has one, which is not seen to reach any client. */
+    UNTIED,
+    /** The analysis has taken it, although it may not hold. */
+    PRESUMED,
+    /** The place only names a server, which may have one. */
+    OUT_OF_VIEW
+  }
 
   /** Creates a setting whose value is not seen to reach any client. */
   public UnattachedSetting(
@@ -31,6 +40,6 @@ public record UnattachedSetting(
       boolean onlyInTransactions,
       String reason,
       String step) {
-    this(setting, site, modules, onlyInTransactions, reason, step, false);
+    this(setting, site, modules, onlyInTransactions, reason, step, Basis.UNTIED);
   }
 }

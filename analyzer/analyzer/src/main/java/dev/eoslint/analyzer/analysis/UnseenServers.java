@@ -61,7 +61,8 @@ record UnseenServers(
                         Set.of(module),
                         !sends(modules.deployedWith(module)),
                         "This gets settings from a server whose files were not read, so whether the application uses Kafka transactions is not known.",
-                        "Name the file that the server gives production under 'configuration' in .eoslint.yml, or with --configuration.")))
+                        "Name the file that the server gives production under 'configuration' in .eoslint.yml, or with --configuration.",
+                        UnattachedSetting.Basis.OUT_OF_VIEW)))
         .toList();
   }
 

@@ -156,7 +156,7 @@ final class EnvironmentProblems {
   }
 
   private static Problem withDoubt(Problem problem, UnattachedSetting place) {
-    return place.presumed()
+    return place.basis() == UnattachedSetting.Basis.PRESUMED
         ? withSentence(problem, "This is only a warning because a mounted file may not be loaded.")
             .withRelated(place.site(), "counts only if Spring Boot searches its folder")
         : withSentence(

@@ -7,11 +7,11 @@ import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,20 +41,28 @@ public final class MainCheckSurvey {
                 main.failures(each -> !runs.test(each.rule(), each.site().file())),
                 deployed.stream().flatMap(model -> in(model.application(), main, read)))
             .toList();
-    Map<MainFindings.Place, CheckedItem> worst = new LinkedHashMap<>();
     UnfollowedItems unfollowed = new UnfollowedItems(read, followed, causes);
-    Stream.of(
-            followed.stream()
-                .map(unfollowed.disputes(gaps)::unlessDisputed)
-                .flatMap(Optional::stream),
-            new ConsumerItems(read.application(), read, main).ofOtherInfos(followed),
-            unfollowed.all(gaps))
-        .flatMap(Function.identity())
-        .sorted(
-            Comparator.comparing(CheckedItem::site)
-                .thenComparing(CheckedItem::check)
-                .thenComparing(CheckedItem::outcome)
-                .thenComparing(CheckedItem::reason))
+    LostCode lost = new LostCode(read.application().flows(), gaps);
+    List<CheckedItem> found =
+        Stream.of(
+                followed.stream()
+                    .filter(item -> !lost.disputes(item))
+                    .map(unfollowed.disputes(gaps)::unlessDisputed)
+                    .flatMap(Optional::stream),
+                new ConsumerItems(read.application(), read, main).ofOtherInfos(followed),
+                unfollowed.all(gaps))
+            .flatMap(Function.identity())
+            .sorted(
+                Comparator.comparing(CheckedItem::site)
+                    .thenComparing(CheckedItem::check)
+                    .thenComparing(CheckedItem::outcome)
+                    .thenComparing(CheckedItem::reason))
+            .toList();
+    Map<MainFindings.Place, CheckedItem> worst =
+        new TreeMap<>(
+            Comparator.comparing(MainFindings.Place::site)
+                .thenComparing(MainFindings.Place::check));
+    Stream.concat(found.stream(), new OwedRows(read, found, lost, causes).missing())
         .forEach(
             item -> worst.putIfAbsent(new MainFindings.Place(item.check(), item.site()), item));
     Map<Site, SharedCause> byPlace = SharedCause.byPlace(causes);

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.UnreadInput;
+import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.rule.FixDetails;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -74,7 +75,24 @@ public record SharedCause(List<UnreadInput> uses) {
     return byPlace;
   }
 
-  boolean createsProducers() {
+  /**
+   * Blames a missing id on the unread class that creates its module's producers, if only one does.
+   */
+  static CheckedItem explainMissingId(
+      CheckedItem item, List<SharedCause> causes, ReadApplication read) {
+    Modules modules = read.units().modules();
+    List<SharedCause> creators =
+        causes.stream()
+            .filter(SharedCause::createsProducers)
+            .filter(cause ->
+                modules
+                    .owning(cause.heading().site().file())
+                    .equals(modules.owning(item.site().file())))
+            .toList();
+    return creators.size() == 1 ? creators.get(0).explain(item, read) : item;
+  }
+
+  private boolean createsProducers() {
     return uses.stream().anyMatch(use -> use.kind() == UnreadInput.Kind.PRODUCER_SETUP);
   }
 

@@ -4,9 +4,7 @@ import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.ConstantId;
-import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
@@ -46,7 +44,7 @@ record UnfollowedIds(
 
   private static final Set<FileKind> CODE = Set.of(FileKind.JAVA, FileKind.OTHER_JVM_SOURCE);
 
-  private static final String REVIEW = Items.review("each instance has its own transactional id");
+  static final String REVIEW = Items.review("each instance has its own transactional id");
 
   /** Takes the sends that are in no pipeline. */
   Stream<CheckedItem> all(List<Site> unreachedSends) {
@@ -105,38 +103,7 @@ record UnfollowedIds(
                     site,
                     "This asks for Kafka transactions, but no producer is seen to get a transactional id.",
                     REVIEW)));
-    Stream.concat(
-            read.application().transactions().stream()
-                .filter(each ->
-                    each.kind() != TransactionScope.Kind.SOURCE_CONNECTOR
-                        && each.kind() != TransactionScope.Kind.CHECKPOINTED_SINK)
-                .filter(each ->
-                    each.producer().stream().allMatch(producer -> producer.identities().isEmpty()))
-                .map(TransactionScope::begin),
-            read.application().evidentTransactions().stream()
-                .filter(each -> each.reach() == EvidentTransaction.Reach.RUN)
-                .map(EvidentTransaction::site))
-        .filter(begin -> !withId.contains(moduleOf(begin)))
-        .forEach(begin ->
-            first.putIfAbsent(
-                moduleOf(begin),
-                Items.IDS.notChecked(
-                    begin,
-                    "The transactional id of this transaction's producer was not found.",
-                    REVIEW)));
-    return first.values().stream().map(this::withCause);
-  }
-
-  /**
-   * Blames a missing id on the unread class that creates its module's producers, if only one does.
-   */
-  private CheckedItem withCause(CheckedItem item) {
-    List<SharedCause> creators =
-        causes.stream()
-            .filter(SharedCause::createsProducers)
-            .filter(cause -> moduleOf(cause.heading().site()).equals(moduleOf(item.site())))
-            .toList();
-    return creators.size() == 1 ? creators.get(0).explain(item, read) : item;
+    return first.values().stream().map(item -> SharedCause.explainMissingId(item, causes, read));
   }
 
   /**

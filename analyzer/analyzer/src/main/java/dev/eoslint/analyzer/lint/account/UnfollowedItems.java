@@ -52,12 +52,7 @@ final class UnfollowedItems {
   }
 
   private void addWithLibraries(ApplicationModule module, Set<ApplicationModule> all) {
-    all.add(module);
-    all.addAll(modules.deployedWith(module));
-    // The client of a library that only one application uses is that application's.
-    read.units().all().stream()
-        .filter(unit -> unit.members().contains(module))
-        .forEach(unit -> all.add(unit.main()));
+    DeployedModules.with(module, read).forEach(all::add);
   }
 
   Stream<CheckedItem> all(List<CoverageGap> gaps) {
