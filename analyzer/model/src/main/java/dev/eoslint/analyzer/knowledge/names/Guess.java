@@ -64,6 +64,7 @@ public enum Guess {
   STATE_SETTING_CALL,
   HARMLESS_VERB,
   IN_MEMORY_VERB,
+  FILLING_VERB,
 
   // Collaborators without source in a Kafka transaction
   SYSTEM_WORD,

@@ -127,14 +127,14 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
   }
 
   /** As in {@code updateMetrics} and {@code addToBatch}, but not in {@code sendBatch}. */
-  private static boolean isBookkeeping(String method, Collaborator target) {
+  static boolean isBookkeeping(String method, Collaborator target) {
     return target.guesser().ends(Guess.INSTRUMENT_WORD, method)
         || (target.guesser().ends(Guess.IN_MEMORY_WORD, method)
             && (target.operation(method).hasOnly(Guess.IN_MEMORY_VERB)
                 || !target.operation(method).changes()));
   }
 
-  private static boolean onlyAnswers(String method, Collaborator target) {
+  static boolean onlyAnswers(String method, Collaborator target) {
     return target.operation(method).asks()
         || CallDefaults.answers(method, target.guesser())
         || target.operation(method).hasOnly(Guess.HARMLESS_VERB);
@@ -182,7 +182,7 @@ public record Commands(CallDefaults defaults, FactCollector facts) {
    * Returns whether a static helper gets nothing but constants and a function, whose code is judged
    * itself.
    */
-  private static boolean onlyRunsFunction(UnfollowedCall call) {
+  static boolean onlyRunsFunction(UnfollowedCall call) {
     Map<Boolean, List<AbstractValue>> functions =
         call.arguments().stream()
             .collect(

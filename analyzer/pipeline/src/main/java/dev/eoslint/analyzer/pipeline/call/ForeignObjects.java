@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.pipeline.call;
 
-import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
 import dev.eoslint.analyzer.engine.state.HeapObject;
@@ -32,7 +31,7 @@ final class ForeignObjects {
    */
   private static boolean seemsToChange(UnfollowedCall call, Collaborator target) {
     String method = call.method();
-    if (call.arguments().stream().allMatch(each -> isFunction(each, call))
+    if (getsOnlyFunctions(call)
         || Guess.SETTING_METHOD.matches(method)
         || Guess.CONTAINER_METHOD.matches(method)) {
       return false;
@@ -40,12 +39,13 @@ final class ForeignObjects {
     return target.operation(method).mayAdd() || Syntax.isDropped(call.site(), call.frame());
   }
 
-  private static boolean isFunction(AbstractValue argument, UnfollowedCall call) {
-    return call.state().object(argument, HeapObject.Closure.class).isPresent();
+  static boolean getsOnlyFunctions(UnfollowedCall call) {
+    return call.arguments().stream()
+        .allMatch(each -> call.state().object(each, HeapObject.Closure.class).isPresent());
   }
 
   /** Returns whether the receiver, or the start of its chain, is made with {@code new}. */
-  private static boolean isCreatedHere(UnfollowedCall call) {
+  static boolean isCreatedHere(UnfollowedCall call) {
     return Syntax.receiverAt(call.site(), call.frame())
         .map(ForeignObjects::startOf)
         .map(start -> Syntax.initialiserOf(start, call.frame()).orElse(start))

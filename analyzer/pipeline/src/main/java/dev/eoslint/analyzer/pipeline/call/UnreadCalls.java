@@ -2,19 +2,14 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.idempotency.KafkaTransactions;
-import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
-import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
 import dev.eoslint.analyzer.facts.TransactionBoundary;
-import dev.eoslint.analyzer.ir.Expression;
-import dev.eoslint.analyzer.knowledge.names.Guess;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
@@ -22,7 +17,6 @@ import dev.eoslint.analyzer.model.SwitchedOffCall;
 import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
-import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,7 +29,7 @@ import java.util.stream.Stream;
 public final class UnreadCalls {
   private final FactCollector facts;
   private final UnseenCalls unseen;
-  private final Commands commands;
+  private final InProcessCalls inProcess;
   private final IdleCode idleCode;
 
   /** The calls in database transactions, where a later send may open a Kafka transaction. */
@@ -46,16 +40,13 @@ public final class UnreadCalls {
    */
   private final Map<Site, UnreadCall> outside = new HashMap<>();
 
-  /** Which methods of a type are idle. Each answer walks all their implementations. */
-  private final Map<Map.Entry<TypeSymbol, String>, Boolean> idle = new HashMap<>();
-
   private record InDatabase(UnreadCall call, List<TransactionBoundary> boundaries) {}
 
   public UnreadCalls(
       FactCollector facts, UnseenCalls unseen, Commands commands, IdleCode idleCode) {
     this.facts = facts;
     this.unseen = unseen;
-    this.commands = commands;
+    this.inProcess = new InProcessCalls(commands, idleCode);
     this.idleCode = idleCode;
   }
 
@@ -160,60 +151,11 @@ public final class UnreadCalls {
                         what.isFunction() ? "This function" : "'" + what.call() + "'",
                         what.obstacle().predicate()),
                 what.obstacle().remedy(),
-                what.risk() != Event.Risk.HOLDS_CLIENT && staysInProcess(call),
+                what.risk() != Event.Risk.HOLDS_CLIENT && inProcess.include(call),
                 List.of(),
                 call.type()
                     .filter(type -> type.symbol().isEmpty() && !type.isVariable())
                     .map(JavaType::name)
                     .filter(name -> !name.startsWith("java."))));
-  }
-
-  /**
-   * Returns whether it is an operator on a field of a metamodel, as in {@code payment.id.eq(id)}.
-   */
-  private static boolean buildsCriterion(UnfollowedCall call) {
-    return LibraryName.QUERYDSL_OPERATOR.matches(call.method())
-        && !Syntax.isDropped(call.site(), call.frame())
-        && Syntax.receiverAt(call.site(), call.frame())
-            .filter(Expression.Select.class::isInstance)
-            .isPresent();
-  }
-
-  /** Returns whether a value is a lambda, or an object whose code a library may run as a task. */
-  private static boolean isFunction(AbstractValue value, State state) {
-    return state.isCode(value)
-        && state
-            .projectTypeOf(value)
-            .filter(type ->
-                type.superTypeNames().stream()
-                    .noneMatch(
-                        name -> name.startsWith("java.util.") || name.equals("java.lang.Runnable")))
-            .isEmpty();
-  }
-
-  private boolean staysInProcess(UnfollowedCall call) {
-    // What a stream or a client has written has a row of its own.
-    if ((call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
-        || call.type().filter(type -> type.is("java.util.function.Predicate")).isPresent()
-        || buildsCriterion(call)) {
-      return true;
-    } else if (call.type()
-        .flatMap(JavaType::symbol)
-        .filter(type ->
-            call.arguments().stream().noneMatch(argument -> isFunction(argument, call.state()))
-                && idle.computeIfAbsent(
-                    Map.entry(type, call.method()), first -> idleCode.isIdle(type, call.method())))
-        .isPresent()) {
-      return true;
-    } else if (call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT) {
-      return false;
-    } else if (commands.defaults().changesOwnObject(UnseenCalls.outward(call, true, false))) {
-      return true;
-    }
-    return commands.roleInTransaction(call) == Commands.Role.HARMLESS
-        && !UntypedReceivers.mayDoWork(call)
-        && !commands.targetOf(call).isExternal()
-        && !ForeignObjects.mayBeChangedBy(call, commands.targetOf(call))
-        && call.type().flatMap(JavaType::symbol).filter(TypeSymbol::isInterface).isEmpty();
   }
 }

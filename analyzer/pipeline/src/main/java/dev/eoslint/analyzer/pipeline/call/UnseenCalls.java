@@ -132,6 +132,11 @@ public record UnseenCalls(CallDefaults defaults) {
       return Optional.of(Risk.HOLDS_CLIENT);
     } else if (isInheritedSetter(call)) {
       return Optional.of(Risk.COMPUTES);
+    } else if (handsDataToBaseClass(call, outward)) {
+      return defaults
+          .of(outward)
+          .filter(risk -> risk.isWork(true))
+          .or(() -> Optional.of(Risk.EFFECT));
     }
     return defaults
         .of(outward)
@@ -151,6 +156,20 @@ public record UnseenCalls(CallDefaults defaults) {
             .anyMatch(value ->
                 value instanceof Expression.Creation made
                     && LibraryName.IN_MEMORY_OUTPUT.matches(made.type().simpleName()));
+  }
+
+  /** Returns whether it goes to a base class, which can call any code of the application back. */
+  static boolean isSuperCall(UnfollowedCall call) {
+    return Syntax.receiverAt(call.site(), call.frame())
+        .filter(Expression.Super.class::isInstance)
+        .isPresent();
+  }
+
+  private static boolean handsDataToBaseClass(UnfollowedCall call, OutwardCall outward) {
+    return outward.getsData()
+        && isSuperCall(call)
+        && !Guess.INHERITED_SETTER.matches(call.method())
+        && !LibraryName.METHOD_OF_EVERY_OBJECT.matches(call.method());
   }
 
   private static boolean isOnBlank(UnfollowedCall call) {
