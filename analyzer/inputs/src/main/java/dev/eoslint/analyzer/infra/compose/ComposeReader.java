@@ -129,13 +129,14 @@ public final class ComposeReader {
 
   /** Returns the container of a service. */
   static WorkloadContainer container(String name, ManifestView service) {
+    ContainerVariables variables = variables(service);
     return new WorkloadContainer(
         name,
         service.value("image").flatMap(ImageName::of),
         service.value("image").flatMap(ImageName::tagOf),
-        variables(service),
+        variables.toMap(),
         WorkloadContainer.Replaced.in(service, "entrypoint", "command"),
-        WorkloadContainer.optionsIn(service, "command"),
+        variables.carriers(),
         List.of(),
         Optional.empty());
   }
@@ -211,7 +212,7 @@ public final class ComposeReader {
     return PORT.matcher(variable).matches();
   }
 
-  private static Map<String, List<Value>> variables(ManifestView service) {
+  private static ContainerVariables variables(ManifestView service) {
     ContainerVariables variables = ContainerVariables.ofCompose();
     if (canScale(service)) {
       setSharedHostName(service, variables);
@@ -220,7 +221,7 @@ public final class ComposeReader {
         .forEach((name, entry) -> set(name, interpolated(entry), service, variables));
     variables.addCommand(
         Stream.of("entrypoint", "command").flatMap(key -> arguments(service, key)).toList());
-    return variables.toMap();
+    return variables;
   }
 
   /**

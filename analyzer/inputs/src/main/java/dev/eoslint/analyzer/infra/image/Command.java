@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.infra.image;
 
 import dev.eoslint.analyzer.config.DockerInstruction.Text;
+import dev.eoslint.analyzer.infra.workload.CommandLines;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -9,7 +10,6 @@ import java.util.stream.IntStream;
 record Command(List<Text> arguments, boolean inShell) {
   static final Command NONE = new Command(List.of(), false);
   private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
-  private static final Pattern SCRIPT_OPTION = Pattern.compile("\"-[elux]*+c\"");
 
   static Command of(Text text) {
     boolean isJson = STRING.matcher(text.written()).replaceAll("").matches("\\[[\\s,]*+]");
@@ -31,10 +31,19 @@ record Command(List<Text> arguments, boolean inShell) {
     return inShell || awaited
         ? 0
         : IntStream.range(0, arguments.size())
-            .filter(index -> SCRIPT_OPTION.matcher(arguments.get(index).written()).matches())
+            .filter(index ->
+                CommandLines.announcesScript(arguments.get(index).written().replace("\"", "")))
             .map(index -> index + 1)
             .findFirst()
             .orElse(-1);
+  }
+
+  /** Returns whether the program gets an argument that follows it, given its position. */
+  boolean passesOn(int index) {
+    int script = scriptIndex(false);
+    return !hasScript()
+        || CommandLines.usesParameter(
+            arguments.get(script).written(), arguments.size() - script - 1 + index);
   }
 
   /** Returns whether what follows it goes to its script, and not to the program. */

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.infra.image;
 import dev.eoslint.analyzer.config.DockerInstruction.Text;
 import dev.eoslint.analyzer.config.ShellQuotes;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
+import dev.eoslint.analyzer.infra.workload.Carrier;
 import dev.eoslint.analyzer.infra.workload.Expansion;
 import dev.eoslint.analyzer.infra.workload.JavaCommand;
 import dev.eoslint.analyzer.infra.workload.Workload;
@@ -16,22 +17,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The start of an {@link Image} under deployments that can replace its variables and its command.
  */
 public final class Launch {
-  /** The JVM reads these itself, before its command line. */
-  private static final List<String> OPTIONS_OF_JVM =
-      List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
-
-  /** Start scripts and base images pass these on by convention. */
-  private static final List<String> OPTIONS_OF_SCRIPTS =
-      List.of("JAVA_OPTS", "JAVA_OPTIONS", "JVM_OPTS", "JAVA_OPTS_APPEND", "CATALINA_OPTS");
-
   private static final Pattern VARIABLE = Pattern.compile("[A-Z_][A-Z0-9_]*+");
 
   /** {@code $0}, {@code $1} or {@code "$@"}. */
@@ -89,17 +84,18 @@ public final class Launch {
     variables.putAll(deployed);
     Command entrypoint = image.entrypoint();
     List<Word> line = new ArrayList<>(words(entrypoint, false, Launch::replacesEntrypoint));
-    dropOptionsAfter(line);
+    List<Word> start = List.copyOf(line);
     if (!entrypoint.hasScript()) {
       line.addAll(words(image.command(), entrypoint.awaitsScript(), Launch::replacesCommand));
     }
+    dropUndelivered(start, line);
     List<Word> options = new ArrayList<>();
-    OPTIONS_OF_JVM.forEach(name -> options.addAll(wordsOf(name)));
+    JavaCommand.OPTIONS_OF_JVM.forEach(name -> options.addAll(wordsOf(name)));
     if (line.stream().noneMatch(word -> Folders.name(word.name()).equals("java"))) {
-      OPTIONS_OF_SCRIPTS.forEach(name -> options.addAll(wordsOf(name)));
+      JavaCommand.OPTIONS_OF_SCRIPTS.forEach(name -> options.addAll(wordsOf(name)));
     }
     options.addAll(beforeProgram(line));
-    options.addAll(wordsOf("_JAVA_OPTIONS"));
+    options.addAll(wordsOf(JavaCommand.LAST_OPTIONS));
     setProperties("-D", options);
     setProperties("--", line);
     return variables;
@@ -118,7 +114,7 @@ public final class Launch {
     JavaCommand command = new JavaCommand();
     List<Word> options = new ArrayList<>();
     for (Word word : line) {
-      command.read(word.value().isPresent() ? word.name() + "=" : word.name());
+      command.read(asRead(word));
       if (!command.hasProgram()) {
         options.add(word);
       }
@@ -126,18 +122,49 @@ public final class Launch {
     return options;
   }
 
-  /** The arguments of a container follow the entry point, which may have named the program. */
-  private void dropOptionsAfter(List<Word> entrypoint) {
-    if (beforeProgram(entrypoint).size() < entrypoint.size()) {
-      workloads.stream()
-          .flatMap(each -> each.containers().stream())
-          .filter(container -> container.replaced() == WorkloadContainer.Replaced.ARGUMENTS)
-          .flatMap(container -> container.options().stream())
-          .forEach(name -> {
-            deployed.remove(name);
-            variables.remove(name);
-          });
+  /**
+   * Removes the properties of deployments that the image's command does not pass on. One that gets
+   * through in only some of its places becomes unknown.
+   *
+   * @param entrypoint the start of {@code line}, which the arguments of a container follow
+   */
+  private void dropUndelivered(List<Word> entrypoint, List<Word> line) {
+    List<WorkloadContainer> containers =
+        workloads.stream().flatMap(each -> each.containers().stream()).toList();
+    for (String name : List.copyOf(deployed.keySet())) {
+      Set<Boolean> arrivals =
+          containers.stream()
+              .flatMap(container ->
+                  container.carriersOf(name).stream()
+                      .map(carrier ->
+                          switch (container.replaced()) {
+                            case NOTHING -> delivers(carrier, line);
+                            case ARGUMENTS -> delivers(carrier, entrypoint);
+                            case ENTRYPOINT -> true;
+                          }))
+              .collect(Collectors.toSet());
+      if (arrivals.contains(false)) {
+        deployed.computeIfPresent(
+            name, (_, value) -> arrivals.contains(true) ? unknown(name, value) : null);
+        variables.compute(name, (_, _) -> deployed.get(name));
+      }
     }
+  }
+
+  /** Takes the part of the image's command that a container keeps. */
+  private boolean delivers(Carrier carrier, List<Word> kept) {
+    Command entrypoint = image.entrypoint();
+    return switch (carrier) {
+      case Carrier.Variable(String name) ->
+          !JavaCommand.OPTIONS_OF_SCRIPTS.contains(name)
+              || JavaCommand.passesOn(name, kept.stream().map(Launch::asRead).toList());
+      case Carrier.Argument(int index, boolean isJvmOption) ->
+          entrypoint.passesOn(index) && !(isJvmOption && beforeProgram(kept).size() < kept.size());
+    };
+  }
+
+  private static String asRead(Word word) {
+    return word.value().isPresent() ? word.name() + "=" : word.name();
   }
 
   /**
@@ -235,7 +262,7 @@ public final class Launch {
   /** Returns the words that a shell makes of one whose value starts within {@code quote}. */
   private List<Word> expanded(String written, String quote, Site site) {
     return Expansion.onlyVariable(written)
-        .map(this::wordsOf)
+        .map(this::optionsIn)
         .orElseGet(() ->
             List.of(
                 Word.of(
@@ -245,6 +272,15 @@ public final class Launch {
                             Value.known(quote + value, site),
                             site,
                             name -> Optional.ofNullable(variables.get(name))))));
+  }
+
+  /** Returns the words of a variable, and a reference to it if a deployment may add options. */
+  private List<Word> optionsIn(String name) {
+    List<Word> words = new ArrayList<>(wordsOf(name));
+    if (JavaCommand.OPTIONS_OF_SCRIPTS.contains(name)) {
+      words.add(new Word("$" + name, Optional.empty()));
+    }
+    return words;
   }
 
   private List<Word> wordsOf(String name) {

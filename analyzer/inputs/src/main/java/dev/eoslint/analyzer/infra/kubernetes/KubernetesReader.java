@@ -138,13 +138,14 @@ public final class KubernetesReader {
             }
           });
     }
+    variables.addCommand(List.of());
     return new WorkloadContainer(
         "",
         Optional.empty(),
         Optional.empty(),
         variables.toMap(),
         WorkloadContainer.Replaced.NOTHING,
-        Set.of(),
+        variables.carriers(),
         mounted,
         Optional.empty());
   }
@@ -300,22 +301,24 @@ public final class KubernetesReader {
         chart.isPresent()
             && containers.stream().allMatch(each -> each.items("volumeMounts").isEmpty());
     return containers.stream()
-        .map(container ->
-            new WorkloadContainer(
-                container.text("name").orElse(""),
-                container.value("image").flatMap(ImageName::of),
-                container.value("image").flatMap(ImageName::tagOf),
-                variables.of(container, PodFields.sharedHostName(pod, kind)),
-                WorkloadContainer.Replaced.in(container, "command", "args"),
-                WorkloadContainer.optionsIn(container, "args"),
-                Stream.concat(
-                        hidesMounts ? podFiles.inVolumes() : podFiles.mountedBy(container),
-                        Stream.of(manifest.text(NAME), container.text("name"))
-                            .flatMap(Optional::stream)
-                            .distinct()
-                            .flatMap(podFiles::fetchedFor))
-                    .toList(),
-                container.text("workingDir")))
+        .map(container -> {
+          ContainerVariables set = variables.of(container, PodFields.sharedHostName(pod, kind));
+          return new WorkloadContainer(
+              container.text("name").orElse(""),
+              container.value("image").flatMap(ImageName::of),
+              container.value("image").flatMap(ImageName::tagOf),
+              set.toMap(),
+              WorkloadContainer.Replaced.in(container, "command", "args"),
+              set.carriers(),
+              Stream.concat(
+                      hidesMounts ? podFiles.inVolumes() : podFiles.mountedBy(container),
+                      Stream.of(manifest.text(NAME), container.text("name"))
+                          .flatMap(Optional::stream)
+                          .distinct()
+                          .flatMap(podFiles::fetchedFor))
+                  .toList(),
+              container.text("workingDir"));
+        })
         .toList();
   }
 }

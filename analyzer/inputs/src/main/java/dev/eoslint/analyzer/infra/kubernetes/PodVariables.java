@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean complete) {
   private static final String PROFILES = "SPRING_PROFILES_ACTIVE";
 
-  Map<String, List<Value>> of(ManifestView container, Optional<Value> hostName) {
+  ContainerVariables of(ManifestView container, Optional<Value> hostName) {
     ContainerVariables variables = ContainerVariables.ofPod();
     possible.forEach(variables::setPerhaps);
     for (ManifestView source : container.items("envFrom")) {
@@ -54,7 +54,7 @@ record PodVariables(ConfigMaps configMaps, Map<String, Value> possible, boolean 
         .filter(any -> !variables.isSet(PodFields.HOST_NAME))
         .ifPresent(name -> variables.set(PodFields.HOST_NAME, name));
     variables.addCommand(command);
-    return variables.toMap();
+    return variables;
   }
 
   private void add(String name, ManifestView item, ContainerVariables variables) {

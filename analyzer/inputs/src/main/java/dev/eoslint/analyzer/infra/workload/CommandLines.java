@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.infra.workload;
 import dev.eoslint.analyzer.config.ShellQuotes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +29,8 @@ public final class CommandLines {
   private static final Pattern TOKEN =
       Pattern.compile("(?:=\"[^\"]*+\"|='[^']*+'|\\$\\([^()]*+\\)|[^\\s;&|\"'])++|[;&|]");
 
+  private static final Pattern SCRIPT_OPTION = Pattern.compile("-[elux]*+c");
+
   private CommandLines() {}
 
   /**
@@ -35,8 +38,9 @@ public final class CommandLines {
    *
    * @param name a variable, or a property of Java or Spring
    * @param word its value as it is written, after the quote that is open where it starts
+   * @param isJvmOption whether it is set with {@code -D}
    */
-  record Assignment(String name, String word) {
+  record Assignment(String name, String word, boolean isJvmOption) {
 
     /** Returns the value without quotes, with references as they are written. */
     String value() {
@@ -60,7 +64,8 @@ public final class CommandLines {
       Matcher value = (quotes.open().isEmpty() ? VALUE : VALUE_IN_QUOTES).matcher(commandLine);
       end = value.region(name.end(), commandLine.length()).lookingAt() ? value.end() : name.end();
       String written = commandLine.substring(name.end(), end);
-      found.add(new Assignment(name.group(1), quotes.open() + written));
+      found.add(
+          new Assignment(name.group(1), quotes.open() + written, name.group().startsWith("-D")));
       quotes.read(written);
     }
     return found;
@@ -96,13 +101,24 @@ public final class CommandLines {
         });
   }
 
-  /** Returns the properties that {@code -D} names in a part of a command line. */
-  static Stream<String> systemProperties(String part) {
-    return PROPERTY
-        .matcher(part)
-        .results()
-        .filter(found -> found.group().startsWith("-D"))
-        .map(found -> found.group(1));
+  /** Returns the words of a part of a command line, without their quotes. */
+  static Stream<String> words(String part) {
+    return TOKEN.matcher(part).results().map(MatchResult::group);
+  }
+
+  /** Returns whether the argument after this one is the script of a shell. */
+  public static boolean announcesScript(String argument) {
+    return SCRIPT_OPTION.matcher(argument).matches();
+  }
+
+  /**
+   * Returns whether a script of {@code sh -c} uses an argument that follows it. The first is its
+   * {@code $0}, which {@code $@} leaves out.
+   */
+  public static boolean usesParameter(String script, int index) {
+    return Pattern.compile("\\$\\{?(?:" + index + (index == 0 ? ")" : "|[@*])"))
+        .matcher(script)
+        .find();
   }
 
   private static String unquoted(String word) {

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.infra.workload;
 
 import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,17 @@ import java.util.regex.Pattern;
  * <p>Source: the synopsis in the manual of the {@code java} command.
  */
 public final class JavaCommand {
+  /** The variables with options that the JVM reads itself, before its command line. */
+  public static final List<String> OPTIONS_OF_JVM =
+      List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+
+  /** The one that it reads after its command line. */
+  public static final String LAST_OPTIONS = "_JAVA_OPTIONS";
+
+  /** Those that Java ignores. Start scripts and base images pass them on by convention. */
+  public static final List<String> OPTIONS_OF_SCRIPTS =
+      List.of("JAVA_OPTS", "JAVA_OPTIONS", "JVM_OPTS", "JAVA_OPTS_APPEND", "CATALINA_OPTS");
+
   /** The options that take the next word as their value. */
   private static final Set<String> WITH_VALUE = ApiTables.names("java-options-with-value");
 
@@ -28,6 +40,24 @@ public final class JavaCommand {
 
   private Part part = Part.OTHER_COMMAND;
   private String previous = "";
+
+  /**
+   * Returns whether the options in one of the {@link #OPTIONS_OF_SCRIPTS} get to the JVM. A command
+   * that starts Java itself must name the variable before the main class or jar.
+   */
+  public static boolean passesOn(String variable, List<String> words) {
+    Pattern reference = Pattern.compile("\\$[{(]?" + variable + "\\b");
+    JavaCommand command = new JavaCommand();
+    boolean startsJava = false;
+    for (String word : words) {
+      command.read(word);
+      if (!command.hasProgram() && reference.matcher(word).find()) {
+        return true;
+      }
+      startsJava |= Folders.name(word).equals("java");
+    }
+    return !startsJava;
+  }
 
   /** Takes the next word, without its quotes. */
   public void read(String word) {

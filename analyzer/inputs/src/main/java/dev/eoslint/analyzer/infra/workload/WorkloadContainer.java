@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param variables what the manifest sets for it: environment variables, and properties with dots
  *     that its command line sets. A variable has several values when several files set it
  * @param replaced how much of its image's command it replaces
- * @param options the properties that its arguments name with {@code -D}
+ * @param carriers what carries each of its properties that options or arguments set
  * @param files what its volumes hold
  * @param workingFolder the one that the manifest gives it in place of its image's
  */
@@ -29,7 +29,7 @@ public record WorkloadContainer(
     Optional<String> tag,
     Map<String, List<Value>> variables,
     Replaced replaced,
-    Set<String> options,
+    Map<String, Set<Carrier>> carriers,
     List<MountedFile> files,
     Optional<String> workingFolder) {
 
@@ -55,15 +55,15 @@ public record WorkloadContainer(
   /** Copies the variables. */
   public WorkloadContainer {
     variables = Map.copyOf(variables);
-    options = Set.copyOf(options);
+    carriers = Map.copyOf(carriers);
     files = List.copyOf(files);
   }
 
-  /** Returns the {@link #options} of a manifest that has this key for the arguments. */
-  public static Set<String> optionsIn(ManifestView container, String arguments) {
-    return Stream.concat(container.entry(arguments).stream(), container.values(arguments))
-        .flatMap(entry -> CommandLines.systemProperties(entry.value()))
-        .collect(Collectors.toSet());
+  /** Returns what carries one of its variables or properties; nothing if it does not set that. */
+  public Set<Carrier> carriersOf(String property) {
+    return variables.containsKey(property)
+        ? carriers.getOrDefault(property, Set.of(new Carrier.Variable(property)))
+        : Set.of();
   }
 
   /** Returns this container with an unknown value for each variable that {@code other} changes. */
@@ -79,13 +79,13 @@ public record WorkloadContainer(
                 .toList());
       }
     });
-    return new WorkloadContainer(name, image, tag, all, replaced, options, files, workingFolder);
+    return new WorkloadContainer(name, image, tag, all, replaced, carriers, files, workingFolder);
   }
 
   /** Returns this container with the variables of {@code other} in place of its own. */
   public WorkloadContainer withVariablesOf(WorkloadContainer other) {
     return new WorkloadContainer(
-        name, image, tag, other.variables, replaced, options, files, workingFolder);
+        name, image, tag, other.variables, replaced, other.carriers, files, workingFolder);
   }
 
   /** Returns this container with what another file says of it. */
@@ -102,7 +102,12 @@ public record WorkloadContainer(
         tag.or(other::tag),
         merged,
         replaced.compareTo(other.replaced) > 0 ? replaced : other.replaced,
-        Stream.concat(options.stream(), other.options.stream()).collect(Collectors.toSet()),
+        Stream.of(carriers, other.carriers)
+            .flatMap(each -> each.entrySet().stream())
+            .collect(
+                Collectors.groupingBy(
+                    Map.Entry::getKey,
+                    Collectors.flatMapping(each -> each.getValue().stream(), Collectors.toSet()))),
         Stream.concat(files.stream(), other.files.stream()).toList(),
         workingFolder.or(other::workingFolder));
   }
