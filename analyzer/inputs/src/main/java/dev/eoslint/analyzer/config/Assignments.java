@@ -76,7 +76,15 @@ public final class Assignments {
       String written = name.group(2);
       boolean option = name.group(1) != null;
       String before = line.substring(Math.max(name.start() - REACH, 0), name.start());
-      valueOf(before, option, textAfter(start + name.end(), text.content()))
+      String after = textAfter(start + name.end(), text.content());
+      int nameStart = start + name.start();
+      valueOf(before, option, after)
+          .or(() ->
+              ITEM.matcher(before).find()
+                  ? valueOfItem(ListItems.untilEnd(after))
+                      .or(() ->
+                          valueOfItem(ListItems.sinceStart(textBefore(nameStart, text.content()))))
+                  : Optional.empty())
           .flatMap(value -> ownPart(written, value))
           .ifPresent(value -> found.add(new Assignment(written, value, option, byShell, site)));
     }
@@ -97,6 +105,10 @@ public final class Assignments {
     return after.toString();
   }
 
+  private static String textBefore(int start, String text) {
+    return text.substring(Math.max(start - 4 * REACH, 0), start);
+  }
+
   private static Optional<String> valueOf(String before, boolean option, String after) {
     Matcher operator = OPERATOR.matcher(after);
     Matcher separator = SEPARATOR.matcher(after);
@@ -105,21 +117,19 @@ public final class Assignments {
     } else if (separator.lookingAt() && (option || SETTER.matcher(before).find())) {
       return Optional.of(valueAt(after, separator.end()));
     }
-    return ITEM.matcher(before).find() ? valueOfItem(after) : Optional.empty();
+    return Optional.empty();
   }
 
-  /** Returns the value that follows before the name of the next item does. */
-  private static Optional<String> valueOfItem(String after) {
-    Matcher member = VALUE_OF_ITEM.matcher(after);
+  /** Returns the value in a part of an item, unless the name of another comes first. */
+  private static Optional<String> valueOfItem(String part) {
+    Matcher member = VALUE_OF_ITEM.matcher(part);
     if (!member.find() || member.group(1) != null) {
       return Optional.empty();
     } else if (member.group(2) == null) {
-      return Optional.of(valueAt(after, member.end()));
+      return Optional.of(valueAt(part, member.end()));
     }
     return Optional.of(
-        FIELD_OF_POD.matcher(after.substring(member.end())).lookingAt()
-            ? "${HOSTNAME}"
-            : REFERENCE);
+        FIELD_OF_POD.matcher(part.substring(member.end())).lookingAt() ? "${HOSTNAME}" : REFERENCE);
   }
 
   private static String valueAt(String text, int offset) {
