@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect;
 
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.origin.Chance;
+import dev.eoslint.analyzer.dialect.effect.origin.Hashes;
 import dev.eoslint.analyzer.dialect.effect.origin.Label;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -72,6 +73,8 @@ record GeneratedValues() implements CallObserver, FlowTracker {
       // The label outlasts what loses the value itself: formatting, a builder, the choice of a
       // letter.
       return Label.GENERATED.on(result, call.site(), random.evidence(), call.state());
+    } else if (Hashes.isComputedBy(call) && !result.sources().isEmpty()) {
+      return Label.HASH.on(result, call.site(), call.method(), call.state());
     } else if (picksByChance(call)) {
       return result.withSources(call.argumentOrOpaque(0).sources());
     } else if (call.typeName().startsWith("java.util.concurrent.atomic.")) {

@@ -51,6 +51,11 @@ public record Term(
     return bounded(new Term(method + texts, false, method, operands, false));
   }
 
+  /** Returns the property that was read last, in lower case; for a parameter, the empty string. */
+  public String lastProperty() {
+    return operands.isEmpty() ? "" : BeanProperties.readBy(name).toLowerCase(Locale.ROOT);
+  }
+
   /** Returns the name that a field has in common with its getter. */
   private static String property(String name) {
     return BeanProperties.ofGetter(name).orElse(name).toLowerCase(Locale.ROOT);

@@ -1,27 +1,22 @@
 package dev.eoslint.analyzer.pipeline.inbox;
 
+import dev.eoslint.analyzer.dialect.effect.origin.Hashes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Scalars;
 import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Variable;
-import dev.eoslint.analyzer.knowledge.names.BeanProperties;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.Value;
-import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** A constant or an unknown value in an id or a key, as it was before any conversion to text. */
 record IdPart(AbstractValue value) {
-
-  /** Arrays of these types are mostly spread into the arguments of a format, or give their text. */
-  private static final Set<String> SPREAD = Set.of("String", "CharSequence", "Object", "char");
 
   /** Returns the parts of some values, in their order. */
   static List<IdPart> of(List<AbstractValue> values) {
@@ -58,11 +53,7 @@ record IdPart(AbstractValue value) {
   }
 
   private String property() {
-    return value
-        .term()
-        .filter(term -> !term.operands().isEmpty())
-        .map(term -> BeanProperties.readBy(term.name()).toLowerCase(Locale.ROOT))
-        .orElse("");
+    return value.term().map(Term::lastProperty).orElse("");
   }
 
   /** Returns whether both are the same unknown value. */
@@ -110,38 +101,8 @@ record IdPart(AbstractValue value) {
     return value instanceof AbstractValue.Scalar && value.sources().isEmpty() && !isConstant();
   }
 
-  /** Returns whether it is an array, by its type or by the library's method that returns it. */
   boolean isArray() {
-    return value.typeIfOpaque().filter(IdPart::isArrayType).isPresent()
-        || switch (property()) {
-          case "bytes" ->
-              operands()
-                  .anyMatch(
-                      owner -> owner.value.typeIfOpaque().flatMap(JavaType::symbol).isEmpty());
-          case "key" -> operands().anyMatch(owner -> owner.isRecordWithArrayAt(0));
-          case "value" ->
-              operands().anyMatch(owner -> owner.isHeader() || owner.isRecordWithArrayAt(1));
-          default -> false;
-        };
-  }
-
-  private static boolean isArrayType(JavaType type) {
-    return type.arrayDepth() > 0 && !SPREAD.contains(type.simpleName());
-  }
-
-  private boolean isRecordWithArrayAt(int typeArgument) {
-    return value.typeIfOpaque().stream()
-        .filter(type -> type.is("org.apache.kafka.clients.consumer.ConsumerRecord"))
-        .flatMap(type -> type.arguments().stream().skip(typeArgument).limit(1))
-        .anyMatch(IdPart::isArrayType);
-  }
-
-  private boolean isHeader() {
-    return property().equals("lastheader")
-        || value
-            .typeIfOpaque()
-            .filter(type -> type.is("org.apache.kafka.common.header.Header"))
-            .isPresent();
+    return Hashes.isArray(value);
   }
 
   /** Returns whether it is this property of the record, such as {@code offset}, or its header. */

@@ -103,7 +103,12 @@ public final class CallObjects {
 
   /** Returns a new object of the library type {@code type} of which {@code draft} tells. */
   public AbstractValue created(String type, Draft draft) {
-    return invocation.newObject(type, draft.attributes());
+    Draft own = Draft.empty();
+    own.add(draft);
+    if (invocation.frame().isStartup()) {
+      own.mark(Draft.Mark.LASTING);
+    }
+    return invocation.newObject(type, own.attributes());
   }
 
   /** Returns a new object of the library type {@code type} of which nothing has been said. */
@@ -161,7 +166,10 @@ public final class CallObjects {
     } else if (map.isPresent()) {
       map.get()
           .entries()
-          .forEach((name, entry) -> draft.header(constant(name), entry.value(), entry.site()));
+          .forEach((name, entry) -> {
+            new RequestKeys(draft).dropHeader(name);
+            draft.header(constant(name), entry.value(), entry.site());
+          });
       if (!map.get().complete()) {
         draft.markUnseen();
       }

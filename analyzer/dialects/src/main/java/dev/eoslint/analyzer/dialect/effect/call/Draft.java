@@ -81,7 +81,11 @@ public final class Draft {
 
   /** Takes over what {@code other} says. */
   public void add(Draft other) {
-    attributes.putAll(other.attributes);
+    other.attributes.forEach((name, value) -> {
+      if (!name.equals(Mark.LASTING.name())) {
+        attributes.put(name, value);
+      }
+    });
   }
 
   public Optional<String> verb() {
@@ -268,6 +272,8 @@ public final class Draft {
     UNKNOWN_HEADERS,
     /** A key that counts as a header is really in the path, the query or the body. */
     KEY_OUTSIDE_HEADERS,
+    /** Its object is made at start-up, so it keeps what each record adds. */
+    LASTING,
     /** Its condition holds if one of its tests does. */
     ALTERNATIVES,
     /** It is a query that sorts or limits its matches. */

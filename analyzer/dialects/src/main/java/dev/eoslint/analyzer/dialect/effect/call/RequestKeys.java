@@ -10,6 +10,8 @@ import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -19,11 +21,40 @@ public record RequestKeys(Draft draft) {
   private static final String HEADER = "header ";
   private static final String KEY = "idempotency key ";
   private static final String UNIQUE_ID = "unique id ";
+  private static final String APPENDED = "appended to ";
+  private static final String IN_LOOP = "appended in a loop to ";
+  private static final String EMPTIED = "emptied ";
   private static final String PLACE = "place of ";
 
-  /** Notes any header, since the settings can declare one of any name to be a key. */
+  /**
+   * Appends a header of any name, since the settings can declare each to be a key. It follows the
+   * values of earlier requests in an object from start-up, and may where a loop gets here again.
+   */
   void header(String name, AbstractValue value, Site site) {
+    Map<String, AbstractValue> attributes = draft.attributes();
+    boolean emptied =
+        attributes.containsKey(EMPTIED) || attributes.containsKey(EMPTIED + lowerCase(name));
+    if (draft.has(Draft.Mark.LASTING) && !emptied) {
+      attributes.put(APPENDED + HEADER + name, CallObjects.constant(name));
+    } else if (attribute(PLACE + HEADER + name).asValue().origins().contains(site)) {
+      attributes.put(IN_LOOP + HEADER + name, CallObjects.constant(name));
+    }
     put(HEADER, name, value, site);
+  }
+
+  /** Removes the header of this name, or with the empty name all headers. */
+  public void dropHeader(String name) {
+    named(HEADER)
+        .filter(each -> name.isEmpty() || each.equalsIgnoreCase(name))
+        .toList()
+        .forEach(each ->
+            Stream.of("", PLACE, APPENDED, IN_LOOP)
+                .forEach(prefix -> draft.attributes().remove(prefix + HEADER + each)));
+    draft.attributes().put(EMPTIED + lowerCase(name), CallObjects.constant(name));
+  }
+
+  private static String lowerCase(String name) {
+    return name.toLowerCase(Locale.ROOT);
   }
 
   /** Notes a key; {@code holder} says what holds it, for messages. */
@@ -91,17 +122,28 @@ public record RequestKeys(Draft draft) {
 
   private IdempotencyKey keyOf(String kind, String name, Invocation call) {
     boolean header = kind.equals(HEADER);
-    // The first attempt falsifies a precondition, whatever its value.
-    ValueOrigins origins =
-        header && IdempotencyNames.isPrecondition(name)
-            ? ValueOrigins.of(Origin.RECORD)
-            : ValueOrigins.of(attribute(kind + name), call.state());
     return new IdempotencyKey(
         header ? "the header '%s'".formatted(name) : name,
-        origins,
+        originsOf(kind, name, call),
         attribute(PLACE + kind + name).asValue().innermostOrigin().orElse(call.site()),
         kind.equals(UNIQUE_ID) ? IdempotencyEvidence.Kind.OTHER : IdempotencyEvidence.Kind.KEY,
         !header || isAgreed(name, call));
+  }
+
+  private ValueOrigins originsOf(String kind, String name, Invocation call) {
+    if (kind.equals(HEADER) && IdempotencyNames.isPrecondition(name)) {
+      // The first attempt falsifies a precondition, whatever its value.
+      return ValueOrigins.of(Origin.RECORD);
+    }
+    ValueOrigins own = ValueOrigins.of(attribute(kind + name), call.state());
+    if (own.flaw().isPresent()) {
+      return own;
+    } else if (draft.attributes().containsKey(APPENDED + kind + name)) {
+      return ValueOrigins.of(Origin.EARLIER_REQUESTS);
+    }
+    return draft.attributes().containsKey(IN_LOOP + kind + name)
+        ? ValueOrigins.of(Origin.UNKNOWN)
+        : own;
   }
 
   private static boolean isAgreed(String name, Invocation call) {

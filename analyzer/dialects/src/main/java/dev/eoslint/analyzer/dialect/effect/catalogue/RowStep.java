@@ -64,6 +64,7 @@ public record RowStep(Kind kind, List<Operand> operands, String text) {
     VARIABLES(Subject.REQUEST),
     HEADER(Subject.REQUEST),
     HEADERS(Subject.REQUEST),
+    DROPS_HEADER(Subject.REQUEST),
     CONDITION(Subject.REQUEST),
     BODY(Subject.REQUEST),
     REQUEST(Subject.REQUEST),

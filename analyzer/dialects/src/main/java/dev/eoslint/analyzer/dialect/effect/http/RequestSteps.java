@@ -35,6 +35,9 @@ public record RequestSteps(
   private static final String HEADERS = "org.springframework.http.HttpHeaders";
   private static final String URI_BUILDER = "org.springframework.web.util.UriComponentsBuilder";
 
+  private static final Set<String> ENTITIES =
+      Set.of("org.springframework.http.HttpEntity", "org.springframework.http.RequestEntity");
+
   /** Parts of requests: one whose making was not seen may hold anything. */
   private static final Set<String> REQUEST_PARTS =
       Set.of(
@@ -52,6 +55,12 @@ public record RequestSteps(
       case VARIABLES -> variables(step.operands().get(0).index());
       case HEADER -> objects.argument(step, 0).ifPresent(name -> header(name, step));
       case HEADERS -> headers(step);
+      case DROPS_HEADER ->
+          objects
+              .argument(step, 0)
+              .map(AbstractValue::text)
+              .orElse(Optional.of(""))
+              .ifPresent(new RequestKeys(draft)::dropHeader);
       case CONDITION ->
           draft.header(
               CallObjects.constant("If-Match"), invocation.argumentOrOpaque(0), invocation.site());
@@ -175,7 +184,10 @@ public record RequestSteps(
     }
     AbstractValue body = first.get();
     Optional<Draft> built = objects.draftOf(body);
-    if (built.isPresent()) {
+    if (step.text().equals("plain")
+        && objects.typeOf(body).filter(ENTITIES::contains).isPresent()) {
+      built.flatMap(Draft::body).ifPresent(draft::body);
+    } else if (built.isPresent()) {
       draft.add(built.get());
     } else if (isUnseenPart(body) || objects.isClosure(body)) {
       draft.markUnseen();

@@ -249,7 +249,7 @@ public final class WriteJudge {
             key.kind(),
             Optional.empty(),
             key.header());
-    return key.agreed() && key.origins().isOfRecord()
+    return key.agreed() && key.origins().identifiesRecord()
         ? evidence.giving(PassGrounds.OfCall.KEY_FROM_RECORD)
         : evidence;
   }

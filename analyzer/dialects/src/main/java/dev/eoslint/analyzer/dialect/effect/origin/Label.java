@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 public enum Label {
   /** The value is new in each attempt. The label's name says what generates it. */
   GENERATED,
+  /** The value comes from a hash code. */
+  HASH,
   /** The value is a record's topic or partition. */
   PARTITION,
   /** The value holds an idempotency key, in the field that the label names. */

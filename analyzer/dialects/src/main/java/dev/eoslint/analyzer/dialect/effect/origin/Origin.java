@@ -12,6 +12,10 @@ public enum Origin {
   INSTANCE,
   /** A random number, the clock, a counter or a sequence. */
   ATTEMPT,
+  /** A header that earlier requests have filled, to which the value was appended. */
+  EARLIER_REQUESTS,
+  /** A hash code, which different records can share. */
+  HASH,
   /** The answer of a query. */
   STORED,
   UNKNOWN

@@ -32,8 +32,12 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
       return NONE;
     } else if (!value.references().isEmpty()) {
       return ofSources(Sources.of(value, state), state);
+    } else if (Hashes.includesTextOfArray(value)) {
+      return generatedBy("toString() of an array");
     }
-    ValueOrigins own = ofText(value.asValue(), value.sources(), state);
+    ValueOrigins own =
+        ofText(value.asValue(), value.sources(), state)
+            .and(Hashes.includesDefaultText(value) ? of(Origin.HASH) : NONE);
     // A constant that a branch on the record has chosen.
     ValueOrigins chosen =
         own.isOnly(Origin.CONSTANT) && !value.sources().isEmpty()
@@ -112,10 +116,17 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
     return parts.contains(Origin.RECORD) && !parts.contains(Origin.UNKNOWN) && !changesOnRetry();
   }
 
+  /** Returns whether it is of the record, and keeps enough of it to tell events apart. */
+  public boolean identifiesRecord() {
+    return isOfRecord() && !parts.contains(Origin.HASH);
+  }
+
   /** Returns why the value is certainly useless as an idempotency key. */
   public Optional<String> flaw() {
     if (parts.isEmpty()) {
       return Optional.of("has no value");
+    } else if (parts.contains(Origin.EARLIER_REQUESTS)) {
+      return Optional.of("is appended to the values of earlier requests instead of replacing them");
     } else if (isOnly(Origin.CONSTANT, Origin.INSTANCE)) {
       return Optional.of("is the same for every record");
     } else if (isOnly(Origin.CONSTANT, Origin.INSTANCE, Origin.PARTITION)) {
@@ -181,6 +192,8 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
   private static Origin originOf(int source, State state) {
     if (GeneratedId.labels(source, state)) {
       return Origin.UNKNOWN;
+    } else if (Label.HASH.among(Set.of(source), state).findAny().isPresent()) {
+      return Origin.HASH;
     }
     return isStored(source, state) ? Origin.STORED : Origin.RECORD;
   }
