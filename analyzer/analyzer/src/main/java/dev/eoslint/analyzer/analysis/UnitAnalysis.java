@@ -243,7 +243,8 @@ final class UnitAnalysis {
                 .filter(EventRoutes.class::isInstance)
                 .map(EventRoutes.class::cast)
                 .toList(),
-            file -> own.contains(file) || file.isInLibrary() || started.test(file));
+            file -> own.contains(file) || file.isInLibrary() || started.test(file),
+            this::isShared);
     Interpreter interpreter =
         new Interpreter(
             project,

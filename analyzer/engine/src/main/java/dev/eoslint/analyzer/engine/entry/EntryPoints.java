@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.spi.EventRoutes;
 import dev.eoslint.analyzer.ir.Method;
-import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -45,24 +44,33 @@ public final class EntryPoints {
    */
   public static EntryPoints of(
       JavaProject project, RelevanceFilter filter, Predicate<SourceFile> own) {
-    return of(project, filter, List.of(), own);
+    return of(project, filter, List.of(), own, file -> false);
   }
 
-  /** Finds the same, and the code that reaches a client by publishing an event. */
+  /**
+   * Finds the same, and the code that reaches a client by publishing an event.
+   *
+   * @param shared the files that other applications have too, and that run only if they are called
+   */
   public static EntryPoints of(
       JavaProject project,
       RelevanceFilter filter,
       List<EventRoutes> events,
-      Predicate<SourceFile> own) {
+      Predicate<SourceFile> own,
+      Predicate<SourceFile> shared) {
     EntryPoints entries = new EntryPoints(project, filter);
     ClientUsers users = new ClientUsers(project, entries.callers);
     Predicate<SourceFile> unseen = own.and(file -> !entries.files.containsKey(file));
     List<TypeSymbol> withClients = entries.include(filter.filesOf(project).stream(), filter);
     entries.include(users.direct(entries.types(), unseen), filter.withoutHints());
-    // No method of a library is an entry point, so the application's calls of it must be found,
-    // however indirect.
-    for (List<TypeSymbol> inJars = ofLibraries(entries.types()); !inJars.isEmpty(); ) {
-      inJars = ofLibraries(entries.include(users.virtual(inJars, unseen), filter.withoutHints()));
+    // No method of a library or of shared code is an entry point, so the application's calls of it
+    // must be found, however indirect.
+    Predicate<SourceFile> between = unseen.or(shared.and(file -> !entries.files.containsKey(file)));
+    List<TypeSymbol> onlyCalled = onlyCalled(entries.types(), shared);
+    while (!onlyCalled.isEmpty()) {
+      onlyCalled =
+          onlyCalled(
+              entries.include(users.virtual(onlyCalled, between), filter.withoutHints()), shared);
     }
     // Callers further out matter only if they add something, such as a transaction around the call,
     // or the order of calls that a main method shows.
@@ -114,8 +122,10 @@ public final class EntryPoints {
     return include(publishers.stream(), new RelevanceFilter(filter.ofFiles(), words));
   }
 
-  private static List<TypeSymbol> ofLibraries(List<TypeSymbol> types) {
-    return types.stream().filter(type -> Site.libraryOf(type.file().path()).isPresent()).toList();
+  private static List<TypeSymbol> onlyCalled(List<TypeSymbol> types, Predicate<SourceFile> shared) {
+    return types.stream()
+        .filter(type -> type.source().filter(shared.or(SourceFile::isInLibrary)).isPresent())
+        .toList();
   }
 
   /** Returns the types of {@code found}. Those that are new only have their poll loops to add. */
