@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 record NewTopics(TopicReports reports) {
 
-  private static final String NAME = "name";
+  static final String NAME = "name";
   private static final String COPIES = "copies";
   private static final int COPIES_ARGUMENT = 2;
 

@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.State;
-import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -97,6 +96,6 @@ record TopicBuilders(TopicReports reports) {
         .flatMap(map -> invocation.state().object(map, ConfigMap.class))
         .map(settings -> assigned ? TopicReports.withoutCopies(settings) : settings)
         .ifPresent(settings -> reports.add(name, settings, invocation));
-    return AbstractValue.ofType(JavaType.library(TopicTypes.NEW_TOPIC));
+    return invocation.newObject(TopicTypes.NEW_TOPIC, Map.of(NewTopics.NAME, name));
   }
 }

@@ -74,7 +74,7 @@ public final class SpringNames {
   }
 
   /** Returns the items of a list that is separated by commas. */
-  static List<String> itemsOf(String list) {
+  public static List<String> itemsOf(String list) {
     return Stream.of(list.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.config.spring.SpringNames;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
@@ -9,6 +10,7 @@ import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
 import dev.eoslint.analyzer.engine.state.ConfigMap.Entry;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
+import dev.eoslint.analyzer.engine.state.HeapObject.Sequence;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.ir.Annotation;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -195,10 +198,61 @@ public record BoundSettings(SpringBeans beans, Configurations configurations) {
                 .findFirst()
                 .map(values -> sections(values, name, depth))
                 .orElseGet(() -> map(name)));
+      } else if (isListOfStrings(type) && isListed(name)) {
+        return strings(type, name);
       } else if (depth > 0 && type.symbol().filter(Filling::holdsSettings).isPresent()) {
         return nested(type.symbol().get(), name, before, depth);
       }
       return isWritten(name) ? AbstractValue.ofType(type) : before;
+    }
+
+    private static boolean isListOfStrings(JavaType type) {
+      return (type.is("java.util.List") || type.is("java.util.Set"))
+          && type.elementType().filter(element -> element.is("java.lang.String")).isPresent();
+    }
+
+    private boolean isListed(String name) {
+      return isWritten(name)
+          || environment.views().stream().anyMatch(view -> !view.under(name).isEmpty());
+    }
+
+    /** Returns the items of a list, which are known if all profiles have the same constants. */
+    private AbstractValue strings(JavaType type, String name) {
+      List<List<Value>> lists =
+          environment.views().stream().map(view -> items(view, name)).distinct().toList();
+      List<Value> items = lists.getFirst();
+      if (lists.size() > 1
+          || !environment.complete()
+          || items.stream().anyMatch(item -> item.text().isEmpty())) {
+        return AbstractValue.ofType(type);
+      }
+      return state.reference(
+          new Sequence(
+              items.stream().map(AbstractValue::of).toList(),
+              true,
+              type.elementType(),
+              type.is("java.util.List") ? Sequence.Shape.LIST : Sequence.Shape.LOOSE));
+    }
+
+    /**
+     * Returns the items in one profile. Those of several sources are unknown, as one source wins.
+     */
+    private static List<Value> items(SpringProperties view, String name) {
+      List<SpringProperty> indexed = view.under(name);
+      Optional<SpringProperty> joined = view.find(name);
+      if (joined.isPresent() && indexed.isEmpty() && joined.get().value().text().isPresent()) {
+        return SpringNames.itemsOf(joined.get().value().text().get()).stream()
+            .map(item -> Value.known(item, joined.get().site()))
+            .toList();
+      }
+      boolean ofOneSource =
+          joined.isEmpty()
+              && indexed.stream().map(each -> each.site().file()).distinct().count() == 1
+              && IntStream.range(0, indexed.size())
+                  .allMatch(index -> indexed.get(index).key().equals("[" + index + "]"));
+      return ofOneSource
+          ? indexed.stream().map(SpringProperty::value).toList()
+          : List.of(Value.unknown());
     }
 
     /** What the code gives a field stays where no file has a property for it. */

@@ -97,7 +97,7 @@ public final class ContainersInCode implements LibrarySemantics {
     this.module = module;
     this.facts = module.facts();
     this.producers = producers;
-    this.consumers = new ListenerConsumers(module, boot);
+    this.consumers = new ListenerConsumers(module, beans, boot);
   }
 
   @Override

@@ -4,7 +4,7 @@ import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.spi.ClassPathHint;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
-import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
+import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.bean.UnreadSetup;
 import dev.eoslint.analyzer.dialect.spring.boot.BootSettings;
@@ -17,7 +17,6 @@ import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.kafka.ClientRole;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
-import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Framework;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Describes the consumer of a listener: its factory's settings, the overrides and the topics. */
 final class ListenerConsumers {
@@ -42,11 +40,13 @@ final class ListenerConsumers {
   private final Configurations configurations;
   private final AutoConfiguration boot;
   private final FactCollector facts;
+  private final ListenerTopics topics;
 
   private final ClassPathHint hint;
   private final boolean leavesAutoCommit;
 
-  ListenerConsumers(ModuleContext module, AutoConfiguration boot) {
+  ListenerConsumers(ModuleContext module, SpringBeans beans, AutoConfiguration boot) {
+    this.topics = new ListenerTopics(beans, boot.beanFactory(), module.configurations());
     this.configurations = module.configurations();
     this.boot = boot;
     this.facts = module.facts();
@@ -90,19 +90,17 @@ final class ListenerConsumers {
     if (seeks(listener)) {
       consumer.markKeepingPositions();
     }
-    topics(listener.annotation()).stream()
-        .flatMap(topic -> topicNames(topic, at))
+    topics
+        .names(listener, at)
         .map(topic ->
             listener.retried().isPresent() ? DeadLetterHandlers.topicOf(listener, topic) : topic)
         .forEach(consumer::addTopic);
-    listener.annotation().elements("topicPattern").stream()
-        .map(pattern -> resolve(pattern, at))
-        .forEach(consumer::addTopicPattern);
+    topics.patterns(listener, at).forEach(consumer::addTopicPattern);
     return consumer;
   }
 
   /** Returns the consumer of a container that code builds on {@code factory}. */
-  ClientFact of(ClientFact factory, Overrides overrides, List<Value> topics) {
+  ClientFact of(ClientFact factory, Overrides overrides, List<Value> names) {
     ClientFact consumer =
         new ClientFact(
             factory.creation(),
@@ -110,30 +108,13 @@ final class ListenerConsumers {
             factory.configs().stream().map(this::inContainer).toList());
     overrides.applyTo(consumer);
     consumer.markReading();
-    topics.forEach(consumer::addTopic);
+    names.forEach(consumer::addTopic);
     return consumer;
   }
 
   /** Before Spring Kafka 2.3, a container does not turn auto-commit off. */
   private ClientConfig inContainer(ClientConfig config) {
     return leavesAutoCommit ? BootSettings.withoutContainer(config) : config;
-  }
-
-  /** Returns the string of an attribute with its placeholders resolved. */
-  Value resolve(AnnotationValue attribute, Execution at) {
-    return attribute
-        .text(at.state(), at.frame(), at.engine())
-        .map(text -> configurations.springEnvironment().resolve(text, attribute.site()))
-        .orElseGet(() -> Value.unknown(attribute.site()));
-  }
-
-  private Stream<Value> topicNames(AnnotationValue topic, Execution at) {
-    return topic
-        .text()
-        .flatMap(LibraryName.SPLIT_EXPRESSION::partOf)
-        .flatMap(list -> configurations.springEnvironment().resolve(list, topic.site()).text())
-        .map(list -> Stream.of(list.split(",")).map(name -> Value.known(name, topic.site())))
-        .orElseGet(() -> Stream.of(resolve(topic, at)));
   }
 
   private CoverageGap unresolved(
@@ -200,7 +181,8 @@ final class ListenerConsumers {
     boolean complete = true;
     for (AnnotationValue element : listener.annotation().elements("properties")) {
       Optional<Properties> properties =
-          resolve(element, at)
+          topics
+              .written(element, at)
               .text()
               .filter(text -> isPlaceholder(element))
               .or(() -> element.text(at.state(), at.frame(), at.engine()))
@@ -226,7 +208,8 @@ final class ListenerConsumers {
   /** A stable group decides nothing, and would split listeners that share all other settings. */
   private Optional<Setting> randomGroup(Listener listener, Execution at) {
     return listener.annotation().elements("groupId").stream()
-        .map(group -> new Setting("group.id", resolve(group, at), group.site(), "groupId", false))
+        .map(group ->
+            new Setting("group.id", topics.written(group, at), group.site(), "groupId", false))
         .filter(group -> group.value().hasPart(Value.Random.class))
         .findFirst();
   }
@@ -251,16 +234,5 @@ final class ListenerConsumers {
   private static boolean seeks(Listener listener) {
     return !Collections.disjoint(listener.method().owner().superTypeNames(), SpringTypes.SEEK_AWARE)
         || !listener.annotation().elements("topicPartitions").isEmpty();
-  }
-
-  private static List<AnnotationValue> topics(MergedAnnotation annotation) {
-    List<AnnotationValue> topics = new ArrayList<>(annotation.elements("topics"));
-    for (AnnotationValue partition : annotation.elements("topicPartitions")) {
-      partition
-          .annotation()
-          .flatMap(nested -> AnnotationValue.of(nested, "topic", partition.scope()))
-          .ifPresent(topics::add);
-    }
-    return topics;
   }
 }

@@ -60,7 +60,7 @@ public final class SpringListeners {
     this.facts = module.facts();
     this.containersAmong =
         visible -> new ListenerContainers(visible, boot, new ContainerCustomizers(module), module);
-    this.consumers = new ListenerConsumers(module, boot);
+    this.consumers = new ListenerConsumers(module, beans, boot);
   }
 
   /** Returns the consumers of the listeners that have run. */
