@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.delivery;
 
 import dev.eoslint.analyzer.engine.query.CallStack;
+import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.Nesting;
 import dev.eoslint.analyzer.facts.Operation;
@@ -58,7 +59,9 @@ record StraySends(Trace trace, Producers producers) {
   }
 
   private Optional<DeliveryHazard> outside(TracedStep send) {
-    if (send.transactions().isNone()) {
+    if (isFallback(send)) {
+      return Optional.empty();
+    } else if (send.transactions().isNone()) {
       return send.task()
           .filter(task -> producers.needsTransaction(send))
           .map(task -> stray(send, StraySend.Reason.OTHER_THREAD, task.site()));
@@ -67,6 +70,16 @@ record StraySends(Trace trace, Producers producers) {
         .inside(TransactionBoundary.Kind.COMPLETED)
         .filter(completed -> producers.isTransactional(send))
         .map(completed -> stray(send, StraySend.Reason.AFTER_COMPLETION, completed.site()));
+  }
+
+  /**
+   * Returns whether the method of a send asks if its template is transactional, and then has a
+   * transaction to send in. The bare send is for templates without transactions.
+   */
+  private static boolean isFallback(TracedStep send) {
+    return send.frame().method().stream()
+        .map(method -> CalledNames.in(method.declaration()))
+        .anyMatch(names -> names.containsAll(List.of("isTransactional", "executeInTransaction")));
   }
 
   private static DeliveryHazard stray(TracedStep send, StraySend.Reason reason, Site boundary) {
