@@ -1,31 +1,21 @@
 package dev.eoslint.analyzer.analysis;
 
-import dev.eoslint.analyzer.config.AttachedFile.Loading;
-import dev.eoslint.analyzer.config.ConfigDocument;
-import dev.eoslint.analyzer.config.ConfigEntry;
-import dev.eoslint.analyzer.config.spring.RemoteSources;
-import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.coverage.Endpoint;
+import dev.eoslint.analyzer.infra.deployment.ConfigClients;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.PackagedSettings;
 import dev.eoslint.analyzer.infra.deployment.ServedConfiguration;
-import dev.eoslint.analyzer.knowledge.names.Folders;
-import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Client;
-import dev.eoslint.analyzer.model.Environments;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.project.Modules;
-import dev.eoslint.analyzer.source.FileKind;
-import dev.eoslint.analyzer.source.SourceFile;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Finds the applications that show no transactional id, and get settings from a server whose files
@@ -98,65 +88,19 @@ record UnseenServers(
   }
 
   private Optional<Site> importOf(ApplicationModule module, PackagedSettings packaged) {
-    List<ConfigDocument> documents = packaged.documentsOf(module);
-    Stream<Site> ofVariables =
-        deployments
-            .environmentsOf(module)
-            .flatMap(each -> each.variables().entrySet().stream())
-            .filter(each -> Words.joined(each.getKey()).equals(Words.joined(RemoteSources.IMPORT)))
-            .map(Map.Entry::getValue)
-            .filter(
-                value -> RemoteSources.namesServer(value.textByDefault().orElseGet(value::display)))
-            .flatMap(value -> value.innermostOrigin().stream());
-    // With a bootstrap file, the client asks its default address without any property.
-    Stream<Site> ofBootstrap =
-        documents.stream()
-            .filter(document -> Folders.name(document.path()).startsWith("bootstrap"))
-            .filter(any ->
-                workspace
-                    .modules()
-                    .dependenciesOf(module)
-                    .contains("org.springframework.cloud:spring-cloud-starter-config"))
-            .map(document -> Site.startOf(document.path()));
-    boolean turnedOff =
-        packaged.texts(module, "spring.cloud.config.enabled").anyMatch("false"::equals);
-    return documents.stream()
-        .flatMap(RemoteSources::usedByDefault)
-        .filter(entry ->
-            !(turnedOff
-                && (entry.value().contains("configserver:")
-                    || entry.key().startsWith("spring.cloud.config."))))
-        .map(ConfigEntry::site)
-        .findFirst()
-        .or(ofVariables::findFirst)
-        .or(() -> ofBootstrap.filter(any -> !turnedOff).findFirst());
+    return deployments
+        .environmentsOf(module)
+        .map(each -> new ConfigClients(packaged, workspace.modules(), each.variables()))
+        .flatMap(clients -> clients.importOf(module).stream())
+        .findFirst();
   }
 
-  /**
-   * Returns whether the user names a file, a server of the repository has one, or one lies there
-   * under the name that a server looks for. Such a file is searched like any other.
-   */
+  /** Returns whether the user names a file, or the repository has one that the server gives. */
   private boolean hasServedFiles(ApplicationModule module) {
     return deployments.stated().stream().anyMatch(file -> file.entry().covers(module))
         || deployments
             .environmentsOf(module)
             .flatMap(each -> each.attached().stream())
-            .anyMatch(
-                file -> file.loading() == Loading.IMPORTED || file.loading() == Loading.ALWAYS)
-        || Stream.of(FileKind.YAML, FileKind.PROPERTIES)
-            .flatMap(kind -> workspace.configuration().ofKind(kind).stream())
-            .filter(file -> isNamedFor(module, file))
-            .flatMap(workspace.configuration()::documents)
-            .flatMap(document -> document.entries().stream())
-            .anyMatch(entry -> entry.key().startsWith("spring."));
-  }
-
-  private static boolean isNamedFor(ApplicationModule module, SourceFile file) {
-    return !SpringEnvironment.reads(file.name())
-        && module.names().stream()
-            .anyMatch(name ->
-                file.name().startsWith(name + ".")
-                    || (file.name().startsWith(name + "-")
-                        && Environments.isProduction(file.name().substring(name.length()))));
+            .anyMatch(AttachedFile::isFetched);
   }
 }

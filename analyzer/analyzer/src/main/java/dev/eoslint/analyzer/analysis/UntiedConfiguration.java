@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.config.AttachedFile;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.EmbeddedFile;
@@ -273,7 +274,11 @@ final class UntiedConfiguration {
   private void search(SourceFile file) {
     Set<MainSetting> reaching = tied.getOrDefault(file.path(), Set.of());
     List<OutsideValue> found =
-        values.in(file).stream().filter(each -> !reaching.contains(each.setting())).toList();
+        values.in(file).stream()
+            .filter(each -> !reaching.contains(each.setting()))
+            .filter(
+                each -> !(each.assignment().name().startsWith("spring.kafka.") && isServed(file)))
+            .toList();
     if (found.isEmpty()) {
       return;
     }
@@ -303,6 +308,16 @@ final class UntiedConfiguration {
     if (!places.isEmpty()) {
       open.put(file, List.copyOf(places));
     }
+  }
+
+  /** Returns whether Boot gets a file from a server, so that what does not arrive is overridden. */
+  private boolean isServed(SourceFile file) {
+    return deployments.stated().stream().noneMatch(it -> it.entry().file().equals(file.path()))
+        && deployments.environments().values().stream()
+            .flatMap(List::stream)
+            .flatMap(each -> each.attached().stream())
+            .filter(AttachedFile::isFetched)
+            .anyMatch(each -> each.sources().anyMatch(file.path()::equals));
   }
 
   /**

@@ -27,6 +27,11 @@ public record AttachedFile(String name, String folder, Loading loading, ConfigFi
     ALWAYS
   }
 
+  /** Returns whether Boot gets it without a mount: from a server, or because the user says so. */
+  public boolean isFetched() {
+    return loading == Loading.IMPORTED || loading == Loading.ALWAYS;
+  }
+
   /** Returns the files of the repository that hold its entries. */
   public Stream<String> sources() {
     return content.entries().map(entry -> entry.site().file()).distinct();

@@ -153,7 +153,7 @@ record EnvironmentAssembly(
                     .of(container));
     return Stream.of(
             mounted,
-            served.of(module).stream(),
+            served.of(module, variables(module, target)).stream(),
             target.stated().stream().flatMap(file -> file.attached().stream()))
         .flatMap(Function.identity())
         .toList();
