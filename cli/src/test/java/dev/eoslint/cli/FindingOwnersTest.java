@@ -215,6 +215,9 @@ final class FindingOwnersTest {
     Files.delete(project.root().resolve(RENTALS + PROPERTIES));
     project.write(LIBRARY + PROPERTIES, settings);
 
+    assertThat(project.run("check").err()).contains("fixable");
+    assertThat(project.run("check", RENTALS).err()).doesNotContain("fixable");
+
     Call.Outcome outcome = project.run("fix", "--unsafe", RENTALS);
 
     assertThat(outcome.exitCode()).isOne();

@@ -50,7 +50,9 @@ public final class StatisticsReport implements Report {
 
   private static String fixes(List<Finding> findings, LintResult result) {
     List<Fix> fixes =
-        findings.stream().flatMap(finding -> result.fixes().of(finding).stream()).toList();
+        findings.stream()
+            .flatMap(finding -> result.fixes().applicableTo(finding).stream())
+            .toList();
     long safe = fixes.stream().filter(Fix::isSafe).count();
     long unsafe = fixes.size() - safe;
     if (safe == 0) {

@@ -61,7 +61,9 @@ final class SummaryLine {
   /** Returns how many findings have an automatic fix; empty if none has. */
   static Optional<String> ofFixes(LintResult result, Commands commands) {
     List<Fix> fixes =
-        result.findings().stream().flatMap(finding -> result.fixes().of(finding).stream()).toList();
+        result.findings().stream()
+            .flatMap(finding -> result.fixes().applicableTo(finding).stream())
+            .toList();
     int safe = (int) fixes.stream().filter(Fix::isSafe).count();
     int unsafe = fixes.size() - safe;
     if (fixes.isEmpty()) {

@@ -105,7 +105,9 @@ public final class Checker {
               ? lint(request, linter.forRevisions())
               : BaselinedItems.acceptIn(compare(entries, base), entries);
       requireConfiguration(result);
-      return result.withMinimumSeverity(request.settings().minimumSeverity());
+      return result
+          .withMinimumSeverity(request.settings().minimumSeverity())
+          .fixingOnly(this::isReported);
     } catch (BaselineException | GitException unusable) {
       throw new CheckException(unusable);
     } catch (IOException failure) {

@@ -51,7 +51,9 @@ record FixWriter(ParsedFiles files, Audience audience) {
       }
     }
     Fix fix = new Fix(intents.get(0).title(), risk, withLineEndsJoined(edits));
-    return Optional.of(fix).filter(any -> areApart(fix.edits()));
+    return Optional.of(fix)
+        .filter(any ->
+            areApart(fix.edits()) && Neighbors.changedBy(List.of(fix), files.sources()).isEmpty());
   }
 
   private static boolean adds(Change change, boolean toProfile) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The automatic fixes for the findings of one run. Each is worked out when it is first asked for,
@@ -33,13 +34,25 @@ public final class Fixes {
 
   private final Map<Place, List<FixIntent>> intents;
   private final Function<List<FixIntent>, Optional<Fix>> writer;
-  private final Map<List<Place>, Optional<Fix>> known = new HashMap<>();
-  private final Map<Place, Notice> faults = new HashMap<>();
+  private final Predicate<String> editable;
+  private final Map<List<Place>, Optional<Fix>> known;
+  private final Map<Place, Notice> faults;
 
   private Fixes(
       Map<Place, List<FixIntent>> intents, Function<List<FixIntent>, Optional<Fix>> writer) {
     this.intents = intents;
     this.writer = writer;
+    this.editable = file -> true;
+    this.known = new HashMap<>();
+    this.faults = new HashMap<>();
+  }
+
+  private Fixes(Fixes all, Predicate<String> editable) {
+    this.intents = all.intents;
+    this.writer = all.writer;
+    this.editable = editable;
+    this.known = all.known;
+    this.faults = all.faults;
   }
 
   /**
@@ -79,6 +92,24 @@ public final class Fixes {
                 new Audience(
                     application, intents.values().stream().flatMap(List::stream).toList())));
     return new Fixes(intents, wanted -> writer.get().write(wanted));
+  }
+
+  /** Returns these fixes for a command that may change only some files, given by their paths. */
+  public Fixes within(Predicate<String> files) {
+    return new Fixes(this, files);
+  }
+
+  /**
+   * Returns the fix that the command applies to a finding. Reports count by this and the command
+   * chooses by it, so that what is called fixable gets fixed.
+   */
+  public Optional<Fix> applicableTo(Finding finding) {
+    return of(finding).filter(fix -> fileOutOfReach(fix).isEmpty());
+  }
+
+  /** Returns a file that a fix changes and the command may not. */
+  public Optional<String> fileOutOfReach(Fix fix) {
+    return fix.files().stream().filter(editable.negate()).findFirst();
   }
 
   /**

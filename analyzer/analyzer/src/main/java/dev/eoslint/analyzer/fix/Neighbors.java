@@ -5,9 +5,11 @@ import dev.eoslint.analyzer.config.ConfigReaders;
 import dev.eoslint.analyzer.config.ValueStyle;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
+import dev.eoslint.analyzer.source.SourceTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Compares all keys of a configuration file before and after some edits. */
@@ -19,9 +21,25 @@ public final class Neighbors {
 
   private Neighbors() {}
 
+  /** Returns a key that some fixes change by the way. Unsafe ones are left out, as they say so. */
+  public static Optional<String> changedBy(List<Fix> fixes, SourceTree sources) {
+    return fixes.stream()
+        .filter(Fix::isSafe)
+        .flatMap(fix -> fix.edits().stream())
+        .collect(
+            Collectors.groupingBy(edit -> edit.site().file(), TreeMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .flatMap(edits ->
+            sources
+                .file(edits.getKey())
+                .flatMap(file -> changedBy(edits.getValue(), file, sources.text(file)))
+                .stream())
+        .findFirst();
+  }
+
   /** Returns a key that no edit is meant for, and that is gone or has another value afterwards. */
-  public static Optional<String> changedBy(
-      List<TextEdit> edits, SourceFile file, SourceText before) {
+  static Optional<String> changedBy(List<TextEdit> edits, SourceFile file, SourceText before) {
     SourceText edited = new SourceText(before.path(), TextEdit.apply(before, edits));
     Map<Key, String> after =
         byKey(file, edited).stream()

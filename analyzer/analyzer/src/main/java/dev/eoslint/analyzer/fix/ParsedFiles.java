@@ -50,6 +50,10 @@ final class ParsedFiles {
         .flatMap(file -> java(Site.startOf(file.path())).stream());
   }
 
+  SourceTree sources() {
+    return sources;
+  }
+
   PropertyUses propertyUses() {
     return propertyUses;
   }

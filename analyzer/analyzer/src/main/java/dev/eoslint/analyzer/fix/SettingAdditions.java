@@ -51,7 +51,7 @@ record SettingAdditions(ParsedFiles files, Bystanders bystanders) {
   }
 
   private Stream<Place> ofProfile(String mainFile, String profile) {
-    String stem = mainFile.replaceFirst("(?:-[^/]*)?\\.\\w+$", "");
+    String stem = mainFile.replaceFirst("(?:(?<=application|bootstrap)-[^/]*)?\\.\\w+$", "");
     return Stream.concat(
         documents(mainFile, List.of(profile)),
         Stream.of("properties", "yml", "yaml")

@@ -15,7 +15,6 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
-import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.source.path.AtomicFiles;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.io.IOException;
@@ -82,26 +81,9 @@ final class FixRun {
   private Optional<String> objection(List<FixOutcome.Fixed> pass, LintResult after) {
     return Verification.objection(
             result, pass.stream().map(FixOutcome.Fixed::finding).toList(), after)
-        .or(() -> changedNeighbor(pass).map("it would also change %s"::formatted));
-  }
-
-  /** An unsafe fix has said what else it changes. */
-  private Optional<String> changedNeighbor(List<FixOutcome.Fixed> pass) {
-    SourceTree sources = result.sources();
-    return pass.stream()
-        .map(FixOutcome.Fixed::fix)
-        .filter(Fix::isSafe)
-        .flatMap(fix -> fix.edits().stream())
-        .collect(
-            Collectors.groupingBy(edit -> edit.site().file(), TreeMap::new, Collectors.toList()))
-        .entrySet()
-        .stream()
-        .flatMap(edits ->
-            sources
-                .file(edits.getKey())
-                .flatMap(file -> Neighbors.changedBy(edits.getValue(), file, sources.text(file)))
-                .stream())
-        .findFirst();
+        .or(() ->
+            Neighbors.changedBy(pass.stream().map(FixOutcome.Fixed::fix).toList(), result.sources())
+                .map("it would also change %s"::formatted));
   }
 
   private List<FixOutcome.Fixed> nextPass(int limit) {
@@ -127,9 +109,9 @@ final class FixRun {
   }
 
   private Optional<String> obstacle(Finding finding, Fix fix) {
-    return fix.files().stream()
-        .filter(file -> !isSelected(file))
-        .findFirst()
+    return result
+        .fixes()
+        .fileOutOfReach(fix)
         .map("it changes %s, which is not among the files to fix"::formatted)
         .or(() -> Optional.ofNullable(rejected.get(identity(finding))));
   }

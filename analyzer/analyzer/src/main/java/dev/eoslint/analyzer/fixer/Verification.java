@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.fixer;
 
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.List;
@@ -44,8 +45,10 @@ final class Verification {
     return all(result).filter(finding -> finding.strictSeverity() != Severity.INFO);
   }
 
+  /** Returns the findings of mistakes. A mended place that cannot be proven right is no new one. */
   private static Stream<Finding> all(LintResult result) {
-    return Stream.concat(result.unfolded().stream(), result.known().all());
+    return Stream.concat(result.unfolded().stream(), result.known().all())
+        .filter(finding -> !finding.rule().equals(MainCheckAccount.RULE));
   }
 
   private static Map<String, Long> countByRule(Stream<Finding> findings) {

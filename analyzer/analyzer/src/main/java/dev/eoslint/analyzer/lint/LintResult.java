@@ -136,6 +136,25 @@ public record LintResult(
     return withNotices(findings.stream().flatMap(each -> fixes.faultOf(each).stream()).toList());
   }
 
+  /** Returns this result for a command that may fix only some files, given by their paths. */
+  public LintResult fixingOnly(Predicate<String> files) {
+    return new LintResult(
+        root,
+        findings,
+        suppressed,
+        notices,
+        rules,
+        summary,
+        sources,
+        coverage,
+        docsUrl,
+        known,
+        guarantees,
+        fixes.within(files),
+        mistakes,
+        owners);
+  }
+
   /** Returns this result with further notices. */
   public LintResult withNotices(List<Notice> more) {
     List<Notice> all = Stream.concat(notices.stream(), more.stream()).distinct().sorted().toList();

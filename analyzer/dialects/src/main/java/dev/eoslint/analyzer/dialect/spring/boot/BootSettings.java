@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.spring.boot;
 
+import dev.eoslint.analyzer.config.spring.RemoteSources;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What Spring Boot makes of {@code spring.kafka.*}: common properties are overridden by the fields
@@ -244,9 +246,36 @@ public final class BootSettings {
 
   /**
    * Returns the file that a new property belongs in. A line in the file of one profile would miss
-   * the others, and one in a served file or a library would reach other services.
+   * the others, and one in a library or in a server's shared file would reach other services.
    */
   public static String mainFile(SpringProperties view) {
+    return servedFile(view).orElseGet(() -> packagedFile(view));
+  }
+
+  /** Returns the service's own file on a config server, if that has settings for Kafka. */
+  private static Optional<String> servedFile(SpringProperties view) {
+    return view.find("spring.cloud.config.name")
+        .or(() -> view.find("spring.application.name"))
+        .flatMap(name -> name.value().textByDefault())
+        .filter(name -> !name.equals("application") && asksConfigServer(view))
+        .flatMap(name ->
+            view.under("spring.kafka").stream()
+                .map(property -> property.site().file())
+                .filter(file -> Folders.name(file).startsWith(name + "."))
+                .filter(view.files()::contains)
+                .findFirst());
+  }
+
+  private static boolean asksConfigServer(SpringProperties view) {
+    return !view.under("spring.cloud.config").isEmpty()
+        || Stream.concat(
+                view.find(RemoteSources.IMPORT).stream(), view.under(RemoteSources.IMPORT).stream())
+            .map(SpringProperty::value)
+            .anyMatch(
+                value -> value.textByDefault().orElseGet(value::display).contains("configserver:"));
+  }
+
+  private static String packagedFile(SpringProperties view) {
     List<String> folders = view.files().stream().map(Folders::parent).toList();
     return view.under("spring").stream()
         .map(property -> property.site().file())
