@@ -30,6 +30,8 @@ public final class CallMeanings {
   private final Set<Place> rollbackOnly = new LinkedHashSet<>();
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
+  private final Map<Place, Supplier<Optional<String>>> guardDoubts = new LinkedHashMap<>();
+  private final Map<Site, Set<String>> equated = new HashMap<>();
   private final Set<Site> partlyChanged = new LinkedHashSet<>();
   private final Map<Place, UncheckedInsert> uncheckedInserts = new HashMap<>();
   private final Map<Place, Rejection> rejections = new HashMap<>();
@@ -112,6 +114,29 @@ public final class CallMeanings {
   /** Says that the key of {@code insert} has a value of unknown origin. */
   public void doubtsKey(Place insert) {
     untracedKeys.add(insert);
+  }
+
+  /** Says why a check or a key may not stop a retry, if there is a reason once all code has run. */
+  public void doubtsGuard(Place guard, Supplier<Optional<String>> reason) {
+    guardDoubts.put(guard, reason);
+  }
+
+  /** Returns why the check or key at this place may not stop a retry, without a final period. */
+  public Optional<String> doubtOfGuard(Site guard) {
+    return guardDoubts.entrySet().stream()
+        .filter(each -> each.getKey().site().equals(guard))
+        .flatMap(each -> each.getValue().get().stream())
+        .findFirst();
+  }
+
+  /** Says that a column which {@code query} has read is tested for a value of the record. */
+  public void equates(Site query, String column) {
+    equated.computeIfAbsent(query, _ -> new HashSet<>()).add(column);
+  }
+
+  /** Returns the columns that {@link #equates} has been told for a query. */
+  public Set<String> equatedColumnsOf(Site query) {
+    return Set.copyOf(equated.getOrDefault(query, Set.of()));
   }
 
   /** Says that a retry may find the next rows of the query at this place. */

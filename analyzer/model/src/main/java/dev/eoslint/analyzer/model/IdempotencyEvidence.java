@@ -91,6 +91,8 @@ public record IdempotencyEvidence(
     /** Never accepted: the delete at the site runs only after the insert that it makes room for. */
     QUEUED_DELETE,
     /** Never accepted: a simulated redelivery has got past the condition at the site. */
-    REFUTED_CHECK
+    REFUTED_CHECK,
+    /** The delete at the site removes the rows that an earlier attempt has inserted. */
+    REPLACEMENT
   }
 }

@@ -96,8 +96,11 @@ public record Selection(List<Criterion> criteria, boolean demandsRow, Placeholde
    *     WriteDetails#columnName}
    * @param constants the texts, booleans or enum constants that it is compared with; none unless
    *     all are known
+   * @param variable how the code gets the value of a key, if that is known. Equal texts stand for
+   *     the same value
    */
-  public record Criterion(String column, Operator operator, List<String> constants) {
+  public record Criterion(
+      String column, Operator operator, List<String> constants, Optional<String> variable) {
     public Criterion {
       column = WriteDetails.columnName(column);
     }
@@ -110,7 +113,13 @@ public record Selection(List<Criterion> criteria, boolean demandsRow, Placeholde
           operator,
           values.contains(Optional.empty())
               ? List.of()
-              : values.stream().flatMap(Optional::stream).toList());
+              : values.stream().flatMap(Optional::stream).toList(),
+          Optional.empty());
+    }
+
+    /** Returns the same test with this {@link #variable}. */
+    public Criterion against(Optional<String> value) {
+      return new Criterion(column, operator, constants, value);
     }
 
     /** Returns whether it only compares the column with a variable, as a lookup by key does. */

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
+import dev.eoslint.analyzer.dialect.effect.guard.RememberedIds;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
@@ -66,6 +67,7 @@ public final class EffectDialect implements Dialect {
     // A reactive client sends its request on subscription, which only Reactor's semantics see.
     List<LibrarySemantics> semantics =
         List.of(
+            new RememberedIds(module.facts()),
             new ReactiveSemantics(effects),
             effects,
             keys,

@@ -419,6 +419,14 @@ public sealed interface AbstractValue {
               ? List.of()
               : Scalars.partsOf(scalars));
     }
+    if (flat.size() == 2
+        && scalars.stream().anyMatch(each -> each.asValue() instanceof Value.Random)
+        && flat.stream().anyMatch(each -> each instanceof Opaque && !each.sources().isEmpty())) {
+      // An id that is random for some records is no key, so that path must stay in view.
+      return new Scalar(
+          Value.oneOf(flat.stream().map(AbstractValue::asValue).toList()),
+          union(List.copyOf(flat)));
+    }
     List<AbstractValue> alternatives = new ArrayList<>(flat);
     boolean anything = alternatives.stream().anyMatch(Opaque.class::isInstance);
     if (alternatives.size() > MOST_ALTERNATIVES

@@ -106,6 +106,7 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
     }
 
     afterOffsets(event)
+        .filter(_ -> !alsoRunsAtOnce(event))
         .ifPresent(callback ->
             flows.guards(
                 effect.site(),
@@ -126,9 +127,38 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
             .and(needsRow(guarded))
             .and(lostId(guarded))
             .and(races(guarded, event))
-            .and(readOnly(guarded, event));
+            .and(readOnly(guarded, event))
+            .and(rejectedCallback(guarded, event))
+            .and(new GuardDoubts(code).of(guarded));
     flow.affects(guarded, found.and(new GuardAssumptions(code, guarded, event).given(found)));
     flow.note(afterCommit(guarded, event));
+  }
+
+  /** Returns whether the same call, as in a shared lambda, is also made outside a callback. */
+  private boolean alsoRunsAtOnce(Event call) {
+    return code.has(other ->
+        other.what() instanceof Event.Judged
+            && other.site().equals(call.site())
+            && afterOffsets(other).isEmpty());
+  }
+
+  /** A {@code KafkaTransactionManager} takes no callbacks unless its synchronization is on. */
+  private Grounds rejectedCallback(Effect effect, Event event) {
+    boolean rejected =
+        afterOffsets(event).isPresent()
+            && !event
+                .frame()
+                .type()
+                .project()
+                .mentions("SYNCHRONIZATION_ON_ACTUAL_TRANSACTION", "SYNCHRONIZATION_ALWAYS");
+    return rejected
+        ? Grounds.open(
+            Doubt.LOSS_AND_DUPLICATE,
+            effect.site(),
+            "'%s' is in a callback for Kafka's commit, and by default registering one throws."
+                .formatted(effect.call()),
+            "Call setTransactionSynchronization(SYNCHRONIZATION_ON_ACTUAL_TRANSACTION) on the KafkaTransactionManager.")
+        : Grounds.NONE;
   }
 
   /** Without a database transaction, a callback for the commit waits for that of the offsets. */

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.pipeline.evidence;
 
 import dev.eoslint.analyzer.checker.Violation;
-import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.FlowFact;
@@ -159,12 +158,8 @@ public record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactColl
           .map(LoopEvidence::group)
           .forEach(flow::note);
     }
-    code.events(event -> event.calls("beginTransaction"))
-        .filter(begin ->
-            begin.frame().iterations().stream()
-                .flatMap(each -> each.element().stream())
-                .anyMatch(type -> type.is(KafkaTypes.CONSUMER_RECORD)))
-        .findFirst()
+    new TransactionSize(code)
+        .beginForEachRecord()
         .ifPresent(begin -> flow.transactsPerRecord(begin.site()));
     // The search has one consumer, and so no zombie whose commit only the transaction would fence.
     code.events(loop::isCommit)

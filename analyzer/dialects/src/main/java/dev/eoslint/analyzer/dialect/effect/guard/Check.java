@@ -115,6 +115,11 @@ public record Check(
     return kind == Kind.LOOKUP && Words.joined(call).endsWith("by" + Words.joined(field));
   }
 
+  /** Returns whether it reads a store that is seen, by key or by status. */
+  boolean isLookup() {
+    return kind == Kind.LOOKUP || kind == Kind.STATE_LOOKUP;
+  }
+
   public boolean readsSameRowAs(Check other) {
     return site.equals(other.site) && path.equals(other.path);
   }

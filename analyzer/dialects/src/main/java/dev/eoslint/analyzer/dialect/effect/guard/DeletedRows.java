@@ -2,10 +2,10 @@ package dev.eoslint.analyzer.dialect.effect.guard;
 
 import dev.eoslint.analyzer.checker.program.Selection.Criterion;
 import dev.eoslint.analyzer.checker.program.Selection.Operator;
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
-import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import java.util.Comparator;
@@ -17,11 +17,9 @@ import java.util.Optional;
  *
  * @param criteria the tests that they pass; none if they are not known
  * @param operands the origins of each value that the delete is given
- * @param terms the terms of these values; none if one of them has none, or a query has found them
  * @param found whether a query of the same store has found them
  */
-record DeletedRows(
-    List<Criterion> criteria, List<ValueOrigins> operands, List<Term> terms, boolean found) {
+record DeletedRows(List<Criterion> criteria, List<ValueOrigins> operands, boolean found) {
   private static final String ID = "id";
 
   /** Whether they include the row that an earlier attempt has inserted. */
@@ -42,17 +40,12 @@ record DeletedRows(
             .reduce((earlier, later) -> later);
     if (query.isPresent()) {
       Check rows = query.get();
-      return new DeletedRows(
-          ownOf(rows.selection().criteria(), rows.call()), origins, List.of(), true);
+      return new DeletedRows(ownOf(rows.selection().criteria(), rows.call()), origins, true);
     }
     // Another row may hold the id that the first attempt has generated.
     boolean recalled = origins.stream().anyMatch(it -> it.parts().contains(Origin.STORED));
-    List<Term> terms = values.stream().flatMap(value -> value.term().stream()).toList();
     return new DeletedRows(
-        byIdentity && recalled ? List.of() : ownOf(criteria, call),
-        origins,
-        terms.size() == values.size() ? terms : List.of(),
-        false);
+        byIdentity && recalled ? List.of() : ownOf(criteria, call), origins, false);
   }
 
   /**
@@ -92,18 +85,15 @@ record DeletedRows(
     boolean wanted = criterion.operator() == Operator.IN;
     Optional<String> constant = value.flatMap(it -> StoredConstants.of(it, state));
     if (constant.isPresent() && !criterion.constants().isEmpty()) {
-      return criterion.constants().contains(constant.get()) == wanted ? Match.YES : Match.NO;
+      if (criterion.constants().contains(constant.get()) != wanted) {
+        return Match.NO;
+      }
+      // The row may have moved on to another status before the retry.
+      return IdempotencyNames.isStatus(criterion.column()) ? Match.DOUBTFUL : Match.YES;
     }
-    return wanted && value.flatMap(AbstractValue::term).filter(this::isOtherField).isEmpty()
+    return criterion.isOfKey()
+            && value.filter(it -> KeyValues.differ(criterion, it, state)).isEmpty()
         ? Match.YES
         : Match.DOUBTFUL;
-  }
-
-  /**
-   * Returns whether a stored value is another field of the record than all that the delete gets. An
-   * item may still repeat the id of its parent.
-   */
-  private boolean isOtherField(Term stored) {
-    return !terms.isEmpty() && terms.stream().allMatch(stored::isUnrelatedTo);
   }
 }

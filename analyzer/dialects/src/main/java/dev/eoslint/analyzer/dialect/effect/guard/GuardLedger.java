@@ -182,6 +182,8 @@ public final class GuardLedger {
             && check.kind() == Check.Kind.LOOKUP
             && new CallerValues(call.frame()).areKeyOf(call.site()))) {
       untraced.add(placeOf(check));
+    } else if (call.arguments().stream().anyMatch(key -> KeyValues.mayBeRandom(key.asValue()))) {
+      untraced.add(placeOf(check));
     }
   }
 
@@ -415,8 +417,11 @@ public final class GuardLedger {
   }
 
   private boolean isUntraced(Check check) {
-    return (check.kind() == Check.Kind.LOOKUP || check.kind() == Check.Kind.STATE_LOOKUP)
-        && untraced.contains(placeOf(check));
+    return switch (check.kind()) {
+      case LOOKUP, STATE_LOOKUP -> untraced.contains(placeOf(check));
+      case CLAIM -> untracedKeys.contains(placeOf(check));
+      case UNSEEN_LOOKUP, UNTRACKED -> false;
+    };
   }
 
   /**

@@ -51,6 +51,7 @@ public final class Replacements {
   /**
    * A delete on this path.
    *
+   * @param sparesRows whether the code tests a column of each row before it deletes that row
    * @param cleanup the catch block around it, if that throws again
    */
   private record Deletion(
@@ -63,6 +64,7 @@ public final class Replacements {
       Optional<UnitOfWork> unit,
       List<Site> branches,
       boolean followsLookup,
+      boolean sparesRows,
       Optional<Site> cleanup)
       implements PathFact {}
 
@@ -90,6 +92,8 @@ public final class Replacements {
       return;
     }
     DeletedRows rows = DeletedRows.of(store, call, criteria, delete.arguments(), state);
+    List<Guard> lookups =
+        Checks.guardsOf(delete).stream().filter(it -> it.check().store().is(store)).toList();
     state.addFact(
         new Deletion(
             store,
@@ -100,9 +104,8 @@ public final class Replacements {
             removal,
             UnitOfWork.around(delete.frame()),
             OptionalBranches.around(delete.site(), delete.frame()),
-            rows.found()
-                || Checks.guardsOf(delete).stream()
-                    .anyMatch(guard -> guard.check().store().is(store)),
+            rows.found() || !lookups.isEmpty(),
+            lookups.stream().anyMatch(guard -> guard.check().column().isPresent()),
             cleanupAround(delete)));
   }
 
@@ -143,14 +146,24 @@ public final class Replacements {
     }
     IdempotencyEvidence evidence =
         new IdempotencyEvidence(
-            deletion.site, "'%s' deletes the earlier rows".formatted(deletion.call), true);
+            deletion.site,
+            "'%s' deletes the earlier rows".formatted(deletion.call),
+            true,
+            IdempotencyEvidence.Kind.REPLACEMENT);
     boolean runsInRetry =
         deletion.followsLookup
             || OptionalBranches.around(insert.site(), insert.frame())
                 .containsAll(deletion.branches);
+    boolean addsToOldRows =
+        Computed.operandsOf(insert.arguments(), insert.state())
+            .anyMatch(read -> read.store().is(deletion.store));
     return Optional.of(
         new Replacement(
-            match == Match.YES && deletion.traced && runsInRetry
+            match == Match.YES
+                    && deletion.traced
+                    && runsInRetry
+                    && !deletion.sparesRows
+                    && !addsToOldRows
                 ? evidence.giving(PassGrounds.OfCall.REPLACES_ROWS)
                 : evidence,
             deletion.call,

@@ -36,6 +36,7 @@ public final class StoreLog implements CallObserver {
   private final GuardLedger ledger;
   private final StoreNames names = new StoreNames();
   private final KeySpaces keySpaces = new KeySpaces();
+  private final MissedMarks missedMarks = new MissedMarks();
 
   public StoreLog(FactCollector facts, GuardLedger ledger) {
     this.facts = facts;
@@ -86,6 +87,18 @@ public final class StoreLog implements CallObserver {
   /** Says that {@code call} changes a store. */
   public static void writes(Write write, Invocation call) {
     call.engine().semantics(StoreLog.class).forEach(log -> log.add(write, call));
+  }
+
+  /** Says which row {@code call} inserts. */
+  public static void inserts(Store store, Replacements.NewRow row, Invocation call) {
+    call.engine()
+        .semantics(StoreLog.class)
+        .forEach(log -> log.missedMarks.add(store, row, call.state()));
+  }
+
+  /** Says why {@code guard} may not stop a retry, if there is a reason once all code has run. */
+  public static void doubtsGuard(Supplier<Optional<String>> reason, Invocation guard) {
+    tell((meanings, place) -> meanings.doubtsGuard(place, reason), guard);
   }
 
   /** Says that {@code call} adds to columns, which marks no record as processed. */
@@ -207,6 +220,9 @@ public final class StoreLog implements CallObserver {
                 .isPresent();
     CallMeanings meanings = facts.trace().meanings();
     meanings.happens(call.site(), call.frame());
+    if (check.isLookup()) {
+      doubtsGuard(() -> missedMarks.doubtOf(new Place(check.site(), check.path())), call);
+    }
     meanings.checks(
         Place.of(call.site(), call.frame()),
         () ->

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.checker.program.Selection.Criterion;
 import dev.eoslint.analyzer.checker.program.Selection.Operator;
+import dev.eoslint.analyzer.dialect.effect.guard.KeyValues;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -53,13 +54,16 @@ final class DerivedCriteria {
     for (String criterion : FinderName.criteriaOf(finder.method())) {
       Keyword keyword =
           KEYWORDS.stream().filter(each -> criterion.endsWith(each.word)).findFirst().orElseThrow();
-      criteria.add(
+      AbstractValue argument = finder.argumentOrOpaque(position);
+      Criterion test =
           Criterion.against(
               keyword.propertyIn(criterion),
               keyword.operator,
               keyword.arguments == 0
                   ? List.of(Optional.of(keyword.word.toLowerCase(Locale.ROOT)))
-                  : constantsIn(finder.argumentOrOpaque(position), finder.state())));
+                  : constantsIn(argument, finder.state()));
+      boolean takesMany = keyword.word.equals("In") || finder.method().endsWith("AllById");
+      criteria.add(takesMany ? test : KeyValues.bound(test, argument, finder.state()));
       position += keyword.arguments;
     }
     return criteria;

@@ -298,6 +298,11 @@ public final class EntityWrites implements ThirdPartySemantics {
         StoreLog.losesId(invocation);
       }
       loaded.published().saved(entity, store, invocation.state());
+      StoreLog.inserts(store, written.object()::valueOfColumn, invocation);
+      invocation
+          .engine()
+          .semantics(TableKeys.class)
+          .forEach(it -> it.notePartialKey(store, invocation));
       if (written.keys().hasUntracedKey()) {
         StoreLog.doubtsKey(invocation);
       }

@@ -2,6 +2,9 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
+import dev.eoslint.analyzer.dialect.effect.guard.KeyValues;
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.dialect.effect.sql.InsertedRow;
 import dev.eoslint.analyzer.dialect.effect.sql.Statement;
@@ -36,10 +39,25 @@ record InsertedKey(Statement statement, StatementShape shape, Draft draft, Invoc
         && spoiledBy(column ->
                 generatorOf(column).isPresent()
                     || isOmitted(column)
+                    || mayNotConflict(column)
                     || valueOf(column)
                         .filter(it -> ValueOrigins.of(it, call.state()).isUntraced())
                         .isPresent())
             .isPresent();
+  }
+
+  /** Says which row the statement inserts, and whether its table has a key for only some rows. */
+  void noteRow(Store table) {
+    if (!statement.row().columns().isEmpty()) {
+      StoreLog.inserts(table, this::valueOfColumn, call);
+      call.engine().semantics(TableKeys.class).forEach(keys -> keys.notePartialKey(table, call));
+    }
+  }
+
+  /** Returns whether a column has a value that need not meet that of an earlier attempt. */
+  private boolean mayNotConflict(String column) {
+    return statement.row().queried().contains(column)
+        || valueOf(column).filter(it -> KeyValues.mayNotConflict(it, call.state())).isPresent();
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
+import dev.eoslint.analyzer.dialect.effect.guard.KeyValues;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements;
 import dev.eoslint.analyzer.dialect.effect.guard.Replacements.Replacement;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
@@ -147,7 +148,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
         call,
         onlyText(state)
             .filter(any -> !shape.readsSeveralTables())
-            .map(text -> WhereClause.criteriaOf(text, constants(state)))
+            .map(text -> criteriaOf(text, delete))
             .orElseGet(List::of),
         shape.deletes() ? Replacements.Removal.AT_ONCE : Replacements.Removal.NEVER,
         delete);
@@ -228,6 +229,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       StoreLog.doubtsKey(invocation);
     }
     Store store = Store.of(domain, table());
+    key(invocation).noteRow(store);
     Judgement judged = WriteJudge.judge(describe(invocation));
     judged
         .rejection()
@@ -310,10 +312,26 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     return new Selection(
         onlyText(state)
             .filter(any -> !shape.writes() && !shape.readsSeveralTables())
-            .map(text -> WhereClause.criteriaOf(text, constants(state)))
+            .map(text -> criteriaOf(text, call))
             .orElseGet(List::of),
         ONE_ROW.contains(call.method()) && !shape.mayAlwaysAnswer(),
         placeholders(state));
+  }
+
+  /** Returns the tests of the statement's condition, each key with the value that it is given. */
+  private List<Criterion> criteriaOf(String sql, Invocation call) {
+    State state = call.state();
+    Placeholders bound = BoundColumns.keysOf(sql, statement);
+    return WhereClause.criteriaOf(sql, constants(state)).stream()
+        .map(test ->
+            bound.keys().entrySet().stream()
+                .filter(key ->
+                    WriteDetails.columnName(Words.afterLastDot(key.getKey())).equals(test.column()))
+                .flatMap(key -> parameterAt(key.getValue(), bound.count(), call).stream())
+                .findFirst()
+                .map(value -> KeyValues.bound(test, value, state))
+                .orElse(test))
+        .toList();
   }
 
   /** Returns the constant with which each key starts, or each value of an insert. */

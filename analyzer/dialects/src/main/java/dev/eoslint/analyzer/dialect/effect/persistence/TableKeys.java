@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.sql.ColumnTypes;
 import dev.eoslint.analyzer.dialect.effect.sql.Schema;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -48,6 +50,20 @@ public final class TableKeys implements ThirdPartySemantics {
   /** Returns whether the schema has the table, and no unique key within {@code columns}. */
   boolean lacksKey(String table, List<String> columns) {
     return !columns.isEmpty() && !schema.get().hasKeyWithin(table, columns).orElse(true);
+  }
+
+  /** Doubts the key that rejects a copy of {@code insert}, if it may hold only in some states. */
+  void notePartialKey(Store table, Invocation insert) {
+    StoreLog.doubtsGuard(
+        () ->
+            table.names().stream()
+                .flatMap(name -> Stream.of(name, Words.dividedBy('_', name)))
+                .flatMap(name -> schema.get().partialKeyOf(name).stream())
+                .findFirst()
+                .map(
+                    "the unique index '%s' only covers the rows that meet its condition"
+                        ::formatted),
+        insert);
   }
 
   ColumnTypes columnTypes() {

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.effect.persistence;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
+import dev.eoslint.analyzer.dialect.effect.guard.KeyValues;
 import dev.eoslint.analyzer.dialect.effect.idempotency.SecondRun;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
@@ -87,7 +88,8 @@ record UniqueKeys(
                 refersToGeneratedId(field)
                     ? !isLoadedRow(value)
                     : value.references().isEmpty()
-                        && ValueOrigins.of(value, invocation.state()).isUntraced());
+                        && (ValueOrigins.of(value, invocation.state()).isUntraced()
+                            || KeyValues.mayNotConflict(value, invocation.state())));
   }
 
   /**

@@ -99,8 +99,12 @@ final class InsertStatement {
     List<Tokens> row = row();
     Map<String, String> generators = new HashMap<>();
     Map<String, String> placeholders = new HashMap<>();
+    List<String> queried = new ArrayList<>();
     for (int index = 0; index < Math.min(row.size(), columns.size()); index++) {
       String column = columns.get(index);
+      if (row.get(index).isWord(1, "SELECT")) {
+        queried.add(column);
+      }
       row.get(index)
           .at(0)
           .filter(this::generates)
@@ -113,6 +117,7 @@ final class InsertStatement {
         List.copyOf(columns),
         Map.copyOf(generators),
         Map.copyOf(placeholders),
+        List.copyOf(queried),
         target.stream().flatMap(part -> part.onlyName().stream()).map(Token::name).toList());
   }
 

@@ -38,7 +38,17 @@ public final class Schema {
   private final Map<String, List<Key>> keys = new HashMap<>();
   private final ColumnTypes types = new ColumnTypes();
 
-  private record Key(String name, boolean primary, List<String> columns) {
+  /**
+   * A unique key.
+   *
+   * @param partial whether it only covers rows with certain values
+   */
+  private record Key(String name, boolean primary, List<String> columns, boolean partial) {
+    Key renaming(String column, String to) {
+      List<String> renamed = columns.stream().map(it -> it.equals(column) ? to : it).toList();
+      return new Key(name, primary, renamed, partial);
+    }
+
     /** MySQL names a key after its first column. */
     boolean isCalled(String other) {
       return name.equals(other) || (!primary && columns.indexOf(other) == 0);
@@ -119,6 +129,14 @@ public final class Schema {
     return !keys.getOrDefault(plain(table), List.of()).isEmpty();
   }
 
+  /** Returns the name of a unique index of the table that only covers rows with certain values. */
+  public Optional<String> partialKeyOf(String table) {
+    return keys.getOrDefault(plain(table), List.of()).stream()
+        .filter(Key::partial)
+        .map(Key::name)
+        .findFirst();
+  }
+
   /** Returns the columns of each unique key but the primary one, if the table is known. */
   public Optional<List<List<String>>> secondaryKeys(String table) {
     return Optional.of(plain(table))
@@ -149,6 +167,8 @@ public final class Schema {
       int keyword = part.findAny(List.of("PRIMARY", "UNIQUE"), 0);
       if (part.isWord(0, "RENAME") && part.isWord(1, "TO")) {
         rename(table, wordAt(part, 2));
+      } else if (part.isWord(0, "RENAME") && part.isWord(1, "COLUMN")) {
+        keysOf(table).replaceAll(key -> key.renaming(wordAt(part, 2), wordAt(part, 4)));
       } else if (part.isWord(0, "RENAME")) {
         // The keys go by names that are no longer known.
         created.remove(table);
@@ -204,13 +224,18 @@ public final class Schema {
     } else if (!primary && part.isSymbol(keyword + 3, "(")) {
       name = wordAt(part, keyword + 2);
     }
-    return new Key(name, primary, columns);
+    return new Key(name, primary, columns, false);
   }
 
+  /** A test for null, as of the time of a soft delete, leaves a key for all rows in use. */
   private void addIndex(Tokens index, int on) {
+    Tokens condition = index.from(index.findAny(List.of("WHERE"), on) + 1);
+    boolean partial =
+        condition.size() > 0
+            && !condition.split("AND").stream().allMatch(it -> it.contains("NULL"));
     add(
         wordAt(index, nameIndex(index, on)),
-        new Key(wordAt(index, on - 1), false, keyOf(index, on)));
+        new Key(wordAt(index, on - 1), false, keyOf(index, on), partial));
   }
 
   private void dropIndex(Tokens statement) {

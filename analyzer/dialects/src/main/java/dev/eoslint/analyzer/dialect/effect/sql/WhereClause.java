@@ -51,9 +51,9 @@ public final class WhereClause {
 
   private Criterion criterion(String column, Tokens test) {
     if (test.contains("IS", "NULL") && test.size() == 2) {
-      return new Criterion(column, Operator.NULL, List.of());
+      return Criterion.against(column, Operator.NULL, List.of());
     } else if (test.contains("IS", "NOT", "NULL") && test.size() == 3) {
-      return new Criterion(column, Operator.NOT_NULL, List.of());
+      return Criterion.against(column, Operator.NOT_NULL, List.of());
     } else if (test.isSymbol(0, "=") || test.isWord(0, "IN")) {
       return Criterion.against(column, Operator.IN, values(test.from(1)));
     } else if (test.isSymbol(0, "<>") || test.isSymbol(0, "!=")) {
@@ -61,7 +61,7 @@ public final class WhereClause {
     }
     return test.isWord(0, "NOT") && test.isWord(1, "IN")
         ? Criterion.against(column, Operator.NOT_IN, values(test.from(2)))
-        : new Criterion(column, Operator.OTHER, List.of());
+        : Criterion.against(column, Operator.OTHER, List.of());
   }
 
   /** Returns the constant of one value, or of each in a list. */
