@@ -83,3 +83,21 @@ idioms:
     retry: repeats
     code: |
       parcels.save(new Parcel(null, event.amount()));
+  last-id-in-batch:
+    retry: repeats
+    batch: true
+    code: |
+      for (Event event : events) {
+        if (!event.eventId().equals(redis.opsForValue().get("last:" + event.account()))) {
+          redis.opsForValue().set("last:" + event.account(), event.eventId());
+          redis.opsForValue().increment("total:" + event.account(), event.amount());
+        }
+        kafka.send("out", event.account());
+      }
+  mark-of-another-field:
+    retry: repeats
+    code: |
+      if (!redis.hasKey("seen:" + event.eventId())) {
+        redis.opsForValue().set("seen:" + event.account(), "1");
+        redis.opsForValue().increment("total:" + event.account(), event.amount());
+      }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds eoslint, with its default settings, to what {@link SecondRunTest} observes. */
+/** Holds eoslint to what {@link SecondRunTest} observes. */
 final class AgreementTest {
 
   private static final Linter LINTER = new Linter(BuiltInRules.ruleSet());
@@ -35,9 +35,11 @@ final class AgreementTest {
             .filter(finding -> finding.severity() != Severity.INFO)
             .map(finding -> finding.rule() + ": " + finding.message())
             .toList();
+    boolean failOnUnchecked = !idiom.text("failOnUnchecked").isEmpty();
     if (idiom.retry() == Retry.HARMLESS) {
       assertThat(warnings).as("the warnings on the harmless %s", idiom).isEmpty();
-      if (!idiom.text("pasted").isEmpty() && idiom.text("unchecked").isEmpty()) {
+      if (failOnUnchecked
+          || (!idiom.text("pasted").isEmpty() && idiom.text("unchecked").isEmpty())) {
         assertThat(result.coverage().mainChecks().unchecked())
             .as("what is not checked in %s", idiom)
             .isEmpty();
@@ -45,7 +47,11 @@ final class AgreementTest {
       return;
     }
     assertThat(idiom.text("advised")).as("the advice for the harmful %s", idiom).isEmpty();
-    if (idiom.text("unchecked").isEmpty()) {
+    if (failOnUnchecked && warnings.isEmpty()) {
+      assertThat(result.coverage().mainChecks().unchecked())
+          .as("what is not checked in the harmful %s", idiom)
+          .isNotEmpty();
+    } else if (idiom.text("unchecked").isEmpty()) {
       assertThat(warnings).as("the warnings on the harmful %s", idiom).isNotEmpty();
     } else {
       assertThat(result.unfolded())

@@ -94,7 +94,7 @@ record Project(Parts parts, String boot, Path root) {
       @Autowired KafkaTemplate<String, %s> kafka;
     %s
       @KafkaListener(topics = "in", groupId = "intake")
-      %spublic void on(Event event%s) throws Exception {
+      %spublic void on(%s%s) throws Exception {
     %s  }
     }
     """
@@ -103,6 +103,7 @@ record Project(Parts parts, String boot, Path root) {
             values,
             fieldsOf(code),
             transactional ? transaction() : "",
+            isBatch() ? "List<Event> events" : "Event event",
             added("parameter"),
             code.indent(4));
   }
@@ -118,6 +119,10 @@ record Project(Parts parts, String boot, Path root) {
     }
     """
         .formatted(name, fieldsOf(code), transaction(), signature, code.indent(4));
+  }
+
+  private boolean isBatch() {
+    return !parts.text("batch").isEmpty();
   }
 
   private String fieldsOf(String code) {
@@ -164,9 +169,13 @@ record Project(Parts parts, String boot, Path root) {
     spring.kafka.consumer.isolation-level=read_committed
     spring.kafka.producer.transaction-id-prefix=intake-${random.uuid}-
     %s%s
-    %s
+    %s%s
     """
-        .formatted(parts.server().setting(boot), parts.text("url"), parts.text("properties"));
+        .formatted(
+            parts.server().setting(boot),
+            parts.text("url"),
+            isBatch() ? "spring.kafka.listener.type=batch\n" : "",
+            parts.text("properties"));
   }
 
   /** Returns each dependency as {@code group:artifact}, with a version if Boot's does not fit. */

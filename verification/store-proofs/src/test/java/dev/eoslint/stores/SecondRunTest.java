@@ -3,6 +3,7 @@ package dev.eoslint.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +38,9 @@ final class SecondRunTest {
 
       Service.Attempt first = service.deliver(/* mayCommit= */ false);
       List<String> once = store.read();
+      if (!idiom.text("pause").isEmpty()) {
+        Thread.sleep(Duration.parse(idiom.text("pause")));
+      }
       Service.Attempt second = service.deliver(/* mayCommit= */ true);
       List<String> twice = store.read();
 

@@ -97,8 +97,12 @@ final class Service implements AutoCloseable {
             .filter(method -> method.getName().equals("on"))
             .findFirst()
             .orElseThrow();
+    Object records =
+        on.getParameterTypes()[0] == List.class
+            ? List.of(payload, event.getConstructors()[0].newInstance("e2", "ann", 7L))
+            : payload;
     // A pasted fix may have added the record as a parameter.
-    Object[] arguments = {payload, new ConsumerRecord<>("in", 0, 0, "ann", payload)};
+    Object[] arguments = {records, new ConsumerRecord<>("in", 0, 0, "ann", payload)};
     PlatformTransactionManager kafka = context.getBean(KafkaTransactionManager.class);
     producers.clear();
     TransactionStatus transaction = kafka.getTransaction(null);
