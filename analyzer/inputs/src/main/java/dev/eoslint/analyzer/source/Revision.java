@@ -188,16 +188,15 @@ final class Revision {
     return passesFilter(sought, buffer) && sought.isIn(searchable(buffer));
   }
 
-  /**
-   * Returns whether the matcher of {@code words} finds one. A file larger than a script is data.
-   */
+  boolean isTooLarge() {
+    return origin.size() > SourceTree.MAXIMAL_SIZE;
+  }
+
+  /** Returns whether the matcher of {@code words} finds one. */
   boolean containsAny(List<String> words, WordMatcher matcher, FileBuffer buffer) {
     Search search = lastSearch;
     if (search == null || !search.words().equals(words)) {
-      FileBytes content =
-          origin.size() > TriggerScan.MAX_SCRIPT_SIZE && !file.matters()
-              ? FileBytes.EMPTY
-              : content(buffer);
+      FileBytes content = content(buffer);
       search = new Search(words, matcher.matches(content.bytes(), content.length()));
       lastSearch = search;
     }

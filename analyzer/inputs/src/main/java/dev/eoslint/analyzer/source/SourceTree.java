@@ -237,6 +237,11 @@ public final class SourceTree {
     return reading(file).text();
   }
 
+  /** Returns whether {@link #text} gives only the first {@link #MAXIMAL_SIZE} bytes of a file. */
+  public boolean isTooLarge(SourceFile file) {
+    return reading(file).isTooLarge();
+  }
+
   /** Returns the encoding of a file on disk, given its bytes. */
   public Encoding encodingOf(SourceFile file, FileBytes bytes) throws IOException {
     return revisionOf(file).encodingOf(bytes);

@@ -19,7 +19,7 @@ import java.util.zip.Checksum;
 record TriggerScan(TriggerWords triggerWords, Notices notices) {
 
   static final int MAX_JAVA_SIZE = 4 << 20;
-  static final int MAX_SCRIPT_SIZE = 1 << 20;
+  private static final int MAX_SCRIPT_SIZE = 1 << 20;
 
   /** How many bytes to search for a NUL, which shows that a file is not text. */
   private static final int BINARY_PROBE = 1024;
@@ -40,7 +40,7 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
   private Optional<Revision> read(FoundFile found, FileBuffer buffer) {
     try {
       if (found.size() > maxSize(found.kind())) {
-        return found.kind() == FileKind.OTHER_TEXT ? Optional.empty() : rejectLarge(found);
+        return rejectLarge(found);
       }
       FileBytes searched = found.searchable(buffer);
       if (isBinary(searched, found.kind())) {
@@ -48,9 +48,12 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
             ? Optional.empty()
             : rejectBinary(found, searched);
       }
+      boolean largeSql = found.kind() == FileKind.SQL && found.size() > MAX_SCRIPT_SIZE;
       boolean matters =
-          hasTrigger(searched, found)
-              && hasTrigger(Comments.blankedExceptDirectives(searched, found), found);
+          largeSql
+              ? definesKafkaTable(found)
+              : hasTrigger(searched, found)
+                  && hasTrigger(Comments.blankedExceptDirectives(searched, found), found);
       SourceFile file = sourceFile(found, matters);
       boolean askedForWords = found.kind() == FileKind.JAVA;
       return Optional.of(
@@ -86,7 +89,7 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
   private static int maxSize(FileKind kind) {
     return switch (kind) {
       case JAVA -> MAX_JAVA_SIZE;
-      case SHELL, SQL, LUA, OTHER_TEXT -> MAX_SCRIPT_SIZE;
+      case SHELL, LUA -> MAX_SCRIPT_SIZE;
       default -> SourceTree.MAXIMAL_SIZE;
     };
   }
@@ -110,10 +113,14 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
     return leftToItsReader(found, matters);
   }
 
+  /** Keeps an SQL file for the reader of schemas to name, since it may define any table. */
   private Optional<Revision> rejectLarge(FoundFile found) throws IOException {
     boolean matters =
         found.kind() == FileKind.SQL ? definesKafkaTable(found) : largeFileMatters(found);
-    Optional<Revision> kept = leftToItsReader(found, matters);
+    Optional<Revision> kept =
+        found.kind() == FileKind.SQL
+            ? Optional.of(unread(found, matters))
+            : leftToItsReader(found, matters);
     if (matters && kept.isEmpty()) {
       notices.incomplete(found.path().toString(), Notices.tooLarge(maxSize(found.kind())));
     }
@@ -126,12 +133,14 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
    */
   private static Optional<Revision> leftToItsReader(FoundFile found, boolean matters) {
     return switch (found.kind()) {
-      case YAML, PROPERTIES, HOCON, DOTENV ->
-          Optional.of(
-              new Revision(
-                  sourceFile(found, matters), found, found.content().hashCode(), WordFilter.EMPTY));
+      case YAML, PROPERTIES, HOCON, DOTENV -> Optional.of(unread(found, matters));
       default -> Optional.empty();
     };
+  }
+
+  private static Revision unread(FoundFile found, boolean matters) {
+    return new Revision(
+        sourceFile(found, matters), found, found.content().hashCode(), WordFilter.EMPTY);
   }
 
   private static SourceFile sourceFile(FoundFile found, boolean matters) {
@@ -139,7 +148,7 @@ record TriggerScan(TriggerWords triggerWords, Notices notices) {
         found.path().toString(), found.location(), found.kind(), found.test(), matters);
   }
 
-  /** Any other SQL file of that size is a dump, whatever words its data holds. */
+  /** Any other large SQL file has nothing to do with Kafka, whatever words its data holds. */
   private static boolean definesKafkaTable(FoundFile found) throws IOException {
     try (InputStream stream = found.open()) {
       String start = new String(stream.readNBytes(MAX_SCRIPT_SIZE), StandardCharsets.ISO_8859_1);

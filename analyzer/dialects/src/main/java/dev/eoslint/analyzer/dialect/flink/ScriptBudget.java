@@ -6,6 +6,7 @@ package dev.eoslint.analyzer.dialect.flink;
  */
 final class ScriptBudget {
 
+  static final int MAX_LENGTH = 1 << 20;
   static final int MAX_STATEMENTS = 5_000;
   static final int MAX_TOKENS = 50_000;
   static final int MAX_EXPANDED = 100_000;

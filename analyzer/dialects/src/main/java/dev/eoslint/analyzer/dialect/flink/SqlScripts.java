@@ -59,6 +59,13 @@ record SqlScripts(ModuleContext module, SourceSites sites) {
     JobBuilder job =
         new JobBuilder(
             graph, options, module.facts().flows(), JobFlows.unnamed(start), List.of(), false);
+    if (script.content().length() > ScriptBudget.MAX_LENGTH) {
+      refuse(
+          start,
+          "This Flink SQL script was not checked: it is larger than %d MiB."
+              .formatted(ScriptBudget.MAX_LENGTH >> 20));
+      return graph;
+    }
     List<Statement> statements = statements(script);
     if (statements.size() > ScriptBudget.MAX_STATEMENTS) {
       refuse(

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.analyzer.source.SourceTree;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -122,6 +123,9 @@ final class SchemaFiles {
   private void run(SourceFile file) {
     if (!applied.add(file.path())) {
       return;
+    } else if (project.sources().isTooLarge(file)) {
+      skip(file);
+      return;
     }
     if (FileKind.SQL.isOf(file.path())) {
       apply(
@@ -172,6 +176,17 @@ final class SchemaFiles {
         .flatMap(each -> each.documents().stream())
         .flatMap(document -> ChangeLogs.partsOf(document).stream())
         .toList();
+  }
+
+  private void skip(SourceFile file) {
+    schema.skipChange();
+    gaps.accept(
+        new CoverageGap(
+            Site.startOf(file.path()),
+            CoverageGap.Kind.UNREADABLE_FILE,
+            "This file is larger than %d MiB, so the unique keys that it may define are not known."
+                .formatted(SourceTree.MAXIMAL_SIZE >> 20),
+            "Move its data to another file, and exclude that one."));
   }
 
   private void unreadable(Site site) {

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import dev.eoslint.analyzer.source.Lines;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -62,7 +63,7 @@ final class Tokenizer {
     if (Character.isWhitespace(c)) {
       at++;
     } else if (text.startsWith("--", at)) {
-      skipPast("\n");
+      at = Lines.endOf(text, at);
     } else if (text.startsWith("/*", at)) {
       expectClosed(text.indexOf("*/", at + 1) >= 0);
       skipPast("*/");
