@@ -107,7 +107,14 @@ final class EmbeddedLists {
     } else if (!change.arguments().stream().allMatch(each -> isStable(each, list, state))) {
       return false;
     }
-    boolean isSet = kinds.get(list) == Kind.SET;
+    boolean isSet =
+        kinds.get(list) == Kind.SET
+            && change.lastArgument().stream()
+                .map(added -> EntityWrites.entityIn(added, change))
+                .flatMap(element -> state.objects(element, Instance.class).stream())
+                .filter(element -> element.isCreated() && element.constant().isEmpty())
+                .allMatch(
+                    element -> SetElement.of(element, List.of(), state) == SetElement.DROPPED);
     return switch (change.method()) {
       // A constant may be a position.
       case "remove" -> ValueOrigins.ofAll(change.arguments(), state).isOfRecord();

@@ -69,6 +69,10 @@ final class WrittenEntity {
     return keys;
   }
 
+  List<String> identifierFields() {
+    return mapping.identifierFields();
+  }
+
   Optional<JavaType> type() {
     return type.map(JavaType::of);
   }
