@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.Receiver;
 import dev.eoslint.analyzer.dialect.effect.catalogue.RowStep;
 import dev.eoslint.analyzer.dialect.effect.catalogue.TypeRules;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
-import dev.eoslint.analyzer.dialect.effect.guard.Store;
 import dev.eoslint.analyzer.dialect.effect.http.HttpRequests;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
@@ -23,7 +22,6 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.EffectKind;
-import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -94,10 +92,8 @@ final class CatalogueCalls implements LibrarySemantics {
                 invocation.method(),
                 invocation.arguments().size(),
                 choice -> holds(choice, invocation));
-    if (rule.filter(CallRule::makesTemporaryFile).isPresent()) {
-      RemovedInputs.noteMade(Store.of(FailureDomain.FILE_SYSTEM, ""), invocation.state());
-    }
     if (rule.isEmpty() || rule.get().isInert()) {
+      rule.ifPresent(inert -> RemovedInputs.noteInert(inert, invocation));
       return Optional.empty();
     }
     Receiver receiver = rules.get().receiver();

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.call.DocumentResults;
 import dev.eoslint.analyzer.dialect.effect.call.EffectPlacement;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
+import dev.eoslint.analyzer.dialect.effect.call.RemovedInputs;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
 import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
@@ -79,6 +80,7 @@ public final class EffectDialect implements Dialect {
             new BodyKeys(reporter),
             new IgnoredKeys(module.receivers(), module.unit().main()),
             new StoredReads(),
+            new RemovedInputs(),
             new DocumentResults(),
             new StoreLog(module.facts(), reporter.ledger()));
     return new DialectSession() {

@@ -27,11 +27,11 @@ public record CallRule(Set<String> methods, List<RowStep> steps) {
 
   /** Returns whether the row only says that the methods change nothing outside the process. */
   public boolean isInert() {
-    return steps.stream().anyMatch(step -> step.kind() == RowStep.Kind.INERT);
+    return has(RowStep.Kind.INERT);
   }
 
-  public boolean makesTemporaryFile() {
-    return steps.stream().anyMatch(step -> step.kind() == RowStep.Kind.MAKES);
+  public boolean has(RowStep.Kind kind) {
+    return steps.stream().anyMatch(step -> step.kind() == kind);
   }
 
   /** Returns whether a call reads another system, and changes nothing there. */
