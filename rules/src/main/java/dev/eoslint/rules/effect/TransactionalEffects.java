@@ -59,7 +59,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
           GIVEN_KEY,
           IGNORED_KEY,
           UNCONFIRMED_KEY,
-          REMOVED_INPUT ->
+          REMOVED_INPUT,
+          DOUBTED_STATE ->
           problem;
     };
   }
@@ -180,7 +181,8 @@ public record TransactionalEffects(RepeatedEffects wording) {
               GIVEN_KEY,
               IGNORED_KEY,
               UNCONFIRMED_KEY,
-              REMOVED_INPUT ->
+              REMOVED_INPUT,
+              DOUBTED_STATE ->
               null;
           case UNKNOWN_SCHEMA ->
               "This assumes that no unique key stops a second row: the sources declare none.";

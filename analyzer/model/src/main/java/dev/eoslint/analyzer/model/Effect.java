@@ -144,6 +144,8 @@ public record Effect(
      */
     UNCONFIRMED_KEY,
     /** It removes a file or object that an earlier call of a retry may need. */
-    REMOVED_INPUT
+    REMOVED_INPUT,
+    /** It overwrites, but its reason says why a retry may leave another state. */
+    DOUBTED_STATE
   }
 }

@@ -189,6 +189,12 @@ record CallItems(MainFindings findings, Objections objections) {
           site,
           "A retry may fail, since it needs what '%s' has removed.".formatted(effect.call()),
           "Remove it after the commit, or let a retry go on if it is missing.");
+    } else if (effect.basis() == Effect.Basis.DOUBTED_STATE) {
+      return Items.EFFECTS.notChecked(
+          site,
+          "A repeat of '%s' may leave another state: %s.".formatted(effect.call(), effect.reason()),
+          SettingsEntry.stepFor(effect),
+          showing(SettingsEntry.snippetOf(effect)));
     }
     String reason =
         effect.evidence().stream()

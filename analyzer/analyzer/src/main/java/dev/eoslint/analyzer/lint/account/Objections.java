@@ -16,6 +16,7 @@ final class Objections {
   private final Map<Site, Objection> byCall = new HashMap<>();
   private final Set<Site> redelivered = new HashSet<>();
   private final Set<Site> ofSenders = new HashSet<>();
+  private final Set<Site> unreached = new HashSet<>();
   private final Set<Site> guardsElsewhere = new HashSet<>();
 
   /**
@@ -46,6 +47,9 @@ final class Objections {
   }
 
   private void add(Grounds grounds) {
+    grounds.gaps().stream()
+        .filter(gap -> gap.kind() == Grounds.GapKind.UNREACHED_CALL)
+        .forEach(gap -> unreached.add(gap.site()));
     grounds
         .gaps()
         .forEach(gap ->
@@ -81,7 +85,7 @@ final class Objections {
    * Returns whether only code that consumes no records runs an effect, so that no search applies.
    */
   boolean isOnlyOfSenders(Effect effect) {
-    return ofSenders.contains(effect.site()) && !haveTried(effect);
+    return ofSenders.contains(effect.site()) && !redelivered.contains(effect.site());
   }
 
   /**
@@ -94,6 +98,6 @@ final class Objections {
 
   /** Returns whether the search has tried crashes and redeliveries around an effect. */
   boolean haveTried(Effect effect) {
-    return redelivered.contains(effect.site());
+    return redelivered.contains(effect.site()) && !unreached.contains(effect.site());
   }
 }

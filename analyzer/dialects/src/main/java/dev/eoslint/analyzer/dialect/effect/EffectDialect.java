@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
 import dev.eoslint.analyzer.dialect.effect.http.IgnoredKeys;
 import dev.eoslint.analyzer.dialect.effect.http.InterfaceClients;
 import dev.eoslint.analyzer.dialect.effect.http.RequestInterceptors;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Batches;
 import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
 import dev.eoslint.analyzer.dialect.effect.persistence.CqlBuilders;
 import dev.eoslint.analyzer.dialect.effect.persistence.DatabaseTransactions;
@@ -81,6 +82,7 @@ public final class EffectDialect implements Dialect {
             new IgnoredKeys(module.receivers(), module.unit().main()),
             new StoredReads(),
             new RemovedInputs(),
+            new Batches(module.facts()),
             new DocumentResults(),
             new StoreLog(module.facts(), reporter.ledger()));
     return new DialectSession() {

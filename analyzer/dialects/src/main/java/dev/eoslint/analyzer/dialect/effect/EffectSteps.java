@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.script.RedisScripts;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Basis;
 import dev.eoslint.analyzer.model.EffectKind;
@@ -55,13 +56,20 @@ record EffectSteps(
               step.operands().isEmpty() ? invocation.arguments() : objects.arguments(step));
       case READS -> store.happens(WriteDescription.read());
       case BY_POSITION -> outcome.returns(Positional.label(outcome.result(), invocation));
-      case REPEATS -> store.happens(WriteDescription.set());
-      case OVERWRITES ->
-          store.happens(
-              WriteDescription.set().rewriting(store.writtenBack(objects.arguments(step))));
+      case REPEATS -> {
+        if (Guess.DELETING_METHOD.matches(invocation.method())) {
+          store.overwrites(invocation.arguments());
+        }
+        store.happens(WriteDescription.set());
+      }
+      case OVERWRITES -> {
+        store.overwrites(objects.arguments(step));
+        store.happens(WriteDescription.set().rewriting(store.writtenBack(objects.arguments(step))));
+      }
       case PUTS -> {
         List<AbstractValue> keys = objects.arguments(step);
         store.putsValue(keys);
+        store.overwrites(keys);
         store.happens(writes.puts(keys).rewriting(store.writtenBack(keys)));
       }
       case POPS -> {
@@ -153,6 +161,7 @@ record EffectSteps(
 
   /** A fluent request holds both the update and the filter. */
   private WriteDescription updates(RowStep step, Store store) {
+    this.store.updates(draftAt(step, 0), draftAt(step, 1));
     outcome.sets(DocumentResults.columnsOf(draftAt(step, 0), invocation.state()));
     outcome.answers(
         DocumentResults.ofUpdate(

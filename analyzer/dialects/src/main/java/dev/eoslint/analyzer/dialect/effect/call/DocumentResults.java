@@ -64,7 +64,7 @@ public record DocumentResults() implements LibrarySemantics {
       return Map.of(WriteDetails.RESULT, Answer.UNKNOWN);
     }
     FieldUses changed = new FieldUses(update);
-    Rematch rematch = DocumentCondition.of(update, filter, store, call.state()).rematch();
+    Rematch rematch = DocumentCondition.of(update, filter, store, call.state()).rematch().at(call);
     boolean conditional = rematch.fails();
     boolean keepsMatching = rematch.holds();
     Answer matched =

@@ -128,7 +128,9 @@ public final class DocumentUpdates {
     boolean mongo = client == StoreClient.MONGODB;
     if (upserts && mongo && rematch.fails()) {
       return insertInstead(rematch.column(), filter, call);
-    } else if (rematch.isUnknown() && (!overwrites || (upserts && mongo))) {
+    } else if (overwrites
+        ? rematch.isUnknown() && upserts && mongo
+        : rematch.at(call).isUnknown()) {
       return WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
     } else if (overwrites) {
       return overwriting(filter, upserts, call);

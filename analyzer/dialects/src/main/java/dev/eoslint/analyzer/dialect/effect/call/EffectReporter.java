@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.CallObserver;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.HeapObject.LibraryObject;
+import dev.eoslint.analyzer.facts.CallMeanings.Place;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
@@ -52,6 +53,7 @@ public final class EffectReporter implements CallObserver {
   private final Set<Site> subscribed = new HashSet<>();
 
   private final GuardLedger ledger = new GuardLedger();
+  private final StateDoubts doubts = new StateDoubts(ledger);
 
   public EffectReporter(EffectPlacement placement, Catalogue catalogue) {
     this.catalogue = catalogue;
@@ -188,9 +190,11 @@ public final class EffectReporter implements CallObserver {
       boolean restsOnCheck =
           ledger.hasUntracedKey(site, path)
               && guards.get().stream().anyMatch(EffectReporter::stopsRetry);
+      Optional<String> doubt = input.flatMap(any -> doubts.about(new Place(site, path)));
       Optional<PassGrounds.OfCall> grounds =
           judged
               .grounds()
+              .filter(any -> doubt.isEmpty())
               .filter(any -> !restsOnCheck && input.filter(it -> it.mayDiffer(ledger)).isEmpty());
       // A write whose key or data may differ in a retry is safe if no retry gets to it.
       Stream<IdempotencyEvidence> checks =
@@ -206,10 +210,10 @@ public final class EffectReporter implements CallObserver {
           kind,
           call,
           repetition,
-          judged.reason(),
+          doubt.orElse(judged.reason()),
           evidence,
           path,
-          withdrawn ? Basis.CODE : basisOf(judged, site),
+          withdrawn ? Basis.CODE : doubt.isPresent() ? Basis.DOUBTED_STATE : basisOf(judged, site),
           declarable,
           WriteJudge.failsOnRetry(site, repetition, evidence),
           grounds);
@@ -290,6 +294,10 @@ public final class EffectReporter implements CallObserver {
   /** Returns {@code Type.method} as the source calls it. */
   public static String callOf(Invocation invocation) {
     return invocation.type().map(type -> type.simpleName() + ".").orElse("") + invocation.method();
+  }
+
+  public StateDoubts doubts() {
+    return doubts;
   }
 
   public GuardLedger ledger() {

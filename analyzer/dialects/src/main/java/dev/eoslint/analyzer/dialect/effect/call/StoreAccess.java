@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.checker.program.WriteDetails;
 import dev.eoslint.analyzer.checker.program.WriteDetails.Answer;
+import dev.eoslint.analyzer.dialect.effect.condition.Operands;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.DuplicateKeys;
@@ -119,6 +120,49 @@ public record StoreAccess(
         ? StoredReads.writtenBack(
             placeOf(keys), invocation.arguments().stream().skip(keys.size()).toList(), invocation)
         : Optional.empty();
+  }
+
+  /** Says that the call gives the entry under {@code keys} the other arguments, or removes it. */
+  public void overwrites(List<AbstractValue> keys) {
+    if (kind() == EffectKind.KEY_VALUE_STORE) {
+      Store place = placeOf(keys);
+      if (invocation.method().startsWith("getAnd")) {
+        outcome.returns(StoredReads.readFrom(place, outcome.result(), invocation));
+      }
+      reporter
+          .doubts()
+          .ofCopy(
+              read -> read.store().equals(place),
+              invocation.arguments().stream().skip(keys.size()).toList(),
+              invocation);
+    }
+  }
+
+  /** Says that the call applies an update to the documents that a filter chooses. */
+  public void updates(Draft update, Draft filter) {
+    if (!DocumentCondition.of(update, filter, store(), invocation.state()).rematch().holds()) {
+      return;
+    }
+    Operands operands = new Operands(store(), invocation.state());
+    List<FieldUses.Application> changes = new FieldUses(update).changes();
+    CopiedValues.noteCopies(
+        store(),
+        changes.stream()
+            .filter(it -> it.operator().equals("$rename"))
+            .map(FieldUses.Application::path)
+            .toList(),
+        invocation);
+    for (FieldUses.Application change : changes) {
+      if (change.operator().equals("$rename")) {
+        continue;
+      }
+      reporter
+          .doubts()
+          .ofCopy(CopiedValues.column(store(), change.path()), List.of(change.value()), invocation);
+      if (change.operator().equals(FieldUses.SETS)) {
+        reporter.doubts().ofStatus(store(), change.path(), operands.of(change.value()), invocation);
+      }
+    }
   }
 
   /** Says that the argument after {@code keys} becomes the value of their entry. */

@@ -17,7 +17,16 @@ public record Comparison(String column, Operator operator, List<Operand> operand
 
   /** Returns whether a retry passes this test, after the first run has made {@code change}. */
   public Rematch after(Change change) {
-    return new Rematch(match(change), column);
+    return new Rematch(match(change), column, asksForLastValue(change));
+  }
+
+  /** Returns whether it tests for equality with the value of the record that the write stores. */
+  private boolean asksForLastValue(Change change) {
+    return (operator == Operator.IN || operator == Operator.NOT_IN)
+        && change.kind() == Change.Kind.SET
+        && !(change.value() instanceof Operand.Constant)
+        && operands.stream()
+            .anyMatch(operand -> change.value().ordersTo(operand).equals(Set.of(Order.EQUAL)));
   }
 
   private RowMatch match(Change change) {

@@ -65,15 +65,26 @@ public sealed interface Operand {
 
   /** Returns what a retry has in its place. */
   default InRetry inRetry() {
-    List<Operand> parts = List.of();
-    if (this instanceof Computed computed) {
-      parts = computed.parts;
-    } else if (this instanceof OneOf choice) {
-      parts = choice.alternatives;
-    } else if (this instanceof Offset offset) {
-      parts = List.of(offset.base);
-    }
-    return parts.stream().map(Operand::inRetry).max(InRetry::compareTo).orElse(InRetry.SAME);
+    return partsOf(this).stream()
+        .map(Operand::inRetry)
+        .max(InRetry::compareTo)
+        .orElse(InRetry.SAME);
+  }
+
+  /** Returns the values of the program that it is made of. */
+  default List<AbstractValue> values() {
+    return this instanceof Variable variable
+        ? List.of(variable.value)
+        : partsOf(this).stream().flatMap(part -> part.values().stream()).toList();
+  }
+
+  private static List<Operand> partsOf(Operand operand) {
+    return switch (operand) {
+      case Computed computed -> computed.parts;
+      case OneOf choice -> choice.alternatives;
+      case Offset offset -> List.of(offset.base);
+      default -> List.of();
+    };
   }
 
   /** Returns the orders that this operand can have to {@code other} in one run. */

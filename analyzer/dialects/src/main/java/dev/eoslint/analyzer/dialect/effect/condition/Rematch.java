@@ -1,7 +1,9 @@
 package dev.eoslint.analyzer.dialect.effect.condition;
 
 import dev.eoslint.analyzer.checker.program.RowMatch;
+import dev.eoslint.analyzer.dialect.effect.idempotency.Batches;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
+import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import java.util.Collection;
@@ -13,8 +15,13 @@ import java.util.Optional;
  * Whether a retry of a write matches the row that the first run has changed.
  *
  * @param column the column that decides it; empty if none does
+ * @param byLastValue whether it only holds until the next record puts its own value there
  */
-public record Rematch(RowMatch match, String column) {
+public record Rematch(RowMatch match, String column, boolean byLastValue) {
+
+  public Rematch(RowMatch match, String column) {
+    this(match, column, false);
+  }
 
   public static final Rematch AS_BEFORE = new Rematch(RowMatch.AS_BEFORE, "");
   public static final Rematch UNKNOWN = new Rematch(RowMatch.UNKNOWN, "");
@@ -25,13 +32,17 @@ public record Rematch(RowMatch match, String column) {
 
   /** Returns the answer if all of these conditions must hold. */
   public static Rematch ofAll(Collection<Rematch> parts) {
-    return parts.stream().min(Comparator.comparing(Rematch::match)).orElse(AS_BEFORE);
+    return parts.stream()
+        .min(Comparator.comparing(Rematch::match).thenComparing(Rematch::byLastValue))
+        .orElse(AS_BEFORE);
   }
 
   /** Returns the answer if one of these conditions must hold. */
   public static Rematch ofAny(Collection<Rematch> parts) {
     return parts.stream()
-        .min(Comparator.comparing(part -> OF_ALTERNATIVES.indexOf(part.match)))
+        .min(
+            Comparator.comparing((Rematch part) -> OF_ALTERNATIVES.indexOf(part.match))
+                .thenComparing(part -> !part.byLastValue))
         .orElse(AS_BEFORE);
   }
 
@@ -41,6 +52,14 @@ public record Rematch(RowMatch match, String column) {
             || candidates.stream().allMatch(Rematch::holds)
         ? ofAny(candidates)
         : UNKNOWN;
+  }
+
+  /**
+   * Returns the answer for the transaction of {@code write}. The retry of a batch starts at its
+   * first record, and finds the value of its last.
+   */
+  public Rematch at(Invocation write) {
+    return fails() && byLastValue && Batches.surround(write) ? UNKNOWN : this;
   }
 
   /** Returns whether the condition is false in a retry. */

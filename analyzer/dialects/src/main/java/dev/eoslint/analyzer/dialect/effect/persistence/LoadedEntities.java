@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.CopiedValues;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
@@ -79,6 +80,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   private final PublishedRows published = new PublishedRows();
   private final CascadedChildren children;
   private final EmbeddedLists lists;
+  private final SavedStatuses statuses;
 
   public LoadedEntities(
       EntityMappings mappings, EffectReporter reporter, EntityCallbacks callbacks) {
@@ -87,6 +89,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
     this.reporter = reporter;
     this.parts = new EntityParts(mappings);
     this.children = new CascadedChildren(mappings, reporter);
+    this.statuses = new SavedStatuses(reporter.doubts());
     this.lists = new EmbeddedLists(reporter.ledger());
   }
 
@@ -251,18 +254,23 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
           Optional.of(JavaType.of(holder.entity())), EntityCallbacks.Change.SAVE, assignment);
     }
 
+    boolean leavesQuery = !accumulates && leavesItsQuery(column, holder.row(), assignment);
+    boolean losesCopy =
+        CopiedValues.completes(column::equals, assignment.arguments(), assignment.state());
     boolean repeatable =
         !accumulates
+            && !losesCopy
             && !isCalculatedElsewhere(column, assignment.state())
             && !Chance.isOn(assignment.state())
             && !Chance.isIn(assignment.arguments().get(0), assignment.state())
             && !dependsOnItself(column, assignment)
-            && !leavesItsQuery(column, holder.row(), assignment);
+            && !leavesQuery;
     if (!repeatable) {
       recomputed.add(new Query(column, assignment));
     }
+    boolean setsBack = repeatable && statuses.setsBack(column, assignment);
     if (!accumulates && dirtyChecked) {
-      StoreLog.changesEntity(repeatable, atCaller(assignment, holder));
+      StoreLog.changesEntity(repeatable && !setsBack, atCaller(assignment, holder));
     }
     if (!accumulates) {
       Optional<String> value =
@@ -404,6 +412,7 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
   Optional<WriteDescription> saved(AbstractValue entity, Store store, Invocation save) {
     State state = save.state();
     children.saved(store, state);
+    statuses.saved(entity, store, save);
     List<Check> modified =
         state.allStatuses(Modified.class).stream()
             .map(Modified::column)

@@ -5,11 +5,13 @@ import dev.eoslint.analyzer.checker.program.Selection;
 import dev.eoslint.analyzer.checker.program.Selection.Criterion;
 import dev.eoslint.analyzer.checker.program.Selection.Operator;
 import dev.eoslint.analyzer.checker.program.WriteDetails;
+import dev.eoslint.analyzer.dialect.effect.call.CopiedValues;
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
 import dev.eoslint.analyzer.dialect.effect.call.EffectReporter;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.call.StoreClient;
 import dev.eoslint.analyzer.dialect.effect.call.StoreSetup;
+import dev.eoslint.analyzer.dialect.effect.condition.Change;
 import dev.eoslint.analyzer.dialect.effect.condition.Operand;
 import dev.eoslint.analyzer.dialect.effect.condition.Operands;
 import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
@@ -114,8 +116,11 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     WriteDescription write =
         operation(invocation).rewriting(writtenBack(invocation).map(column -> "'" + column + "'"));
     List<IdempotencyEvidence> evidence = new ArrayList<>();
-    Rematch rematch = rematch(invocation.state());
-    if (statement.operation() == WriteOperation.ADD && rematch.isUnknown()) {
+    Rematch inValues = statement.rematchInValues(operands(invocation.state()));
+    Rematch rematch = Rematch.ofAll(List.of(rematch(invocation.state()), inValues)).at(invocation);
+    if (statement.operation() == WriteOperation.ADD
+        ? rematch.isUnknown()
+        : statement.operation() == WriteOperation.UNKNOWN && !inValues.holds()) {
       write = WriteDescription.unknown(Basis.SEEMS_REPEATABLE);
     } else if (statement.operation() == WriteOperation.ADD) {
       rematch.guard(invocation.site()).ifPresent(evidence::add);
@@ -230,6 +235,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     }
     Store store = Store.of(domain, table());
     key(invocation).noteRow(store);
+    noteOverwrites(store, reporter, invocation);
     Judgement judged = WriteJudge.judge(describe(invocation));
     judged
         .rejection()
@@ -258,7 +264,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
       noteRemoval(store, call, invocation);
     }
     WriteDetails details =
-        rematch(invocation.state()).isUnknown()
+        rematch(invocation.state()).at(invocation).isUnknown()
             ? details(invocation.state()).answering(WriteDetails.Answer.UNKNOWN)
             : details(invocation.state());
     writeKind(judged.repetition(), invocation)
@@ -268,6 +274,26 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
             write -> reporter.writes(write, call, invocation),
             () -> StoreLog.changesAmount(store, details, invocation));
     return count;
+  }
+
+  private void noteOverwrites(Store store, EffectReporter reporter, Invocation write) {
+    if (statement.operation() != WriteOperation.SET || !KafkaTransactions.surround(write)) {
+      return;
+    }
+    CopiedValues.noteCopies(store, statement.copiedColumns(), write);
+    if (rematch(write.state()).at(write).fails()) {
+      return;
+    }
+    statement
+        .changes(operands(write.state()))
+        .forEach((column, change) -> {
+          reporter
+              .doubts()
+              .ofCopy(CopiedValues.column(store, column), change.value().values(), write);
+          if (change.kind() == Change.Kind.SET && rematch(write.state()).holds()) {
+            reporter.doubts().ofStatus(store, column, change.value(), write);
+          }
+        });
   }
 
   /** Returns the columns by which an update may mark its record. An amount leaves no such trace. */
@@ -402,7 +428,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
     } else if (shape.inserts() && statement.operation() == WriteOperation.SET) {
       return shape.replaces() ? Answer.SAME : Answer.NOT_INSERTED;
     }
-    if (shape.deletes() || rematch(invocation.state()).fails()) {
+    if (shape.deletes() || rematch(invocation.state()).at(invocation).fails()) {
       return Answer.NOT_MATCHED;
     }
     return shape.updatedColumns().isEmpty()
@@ -417,7 +443,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
    */
   private boolean upsertTellsRetry(Invocation call) {
     UpsertBranch branch = shape.upsertBranch();
-    return rematch(call.state()).fails()
+    return rematch(call.state()).at(call).fails()
         || branch.showsInResult()
         || (StoreSetup.shows(StoreSetup::countsChangedRows, call)
             && !branch.readsClock()

@@ -7,7 +7,10 @@ import dev.eoslint.analyzer.dialect.effect.sql.SqlClassifier;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import java.util.stream.Stream;
 
-/** Reads a statement that adds to a column with the type that the schema gives that column. */
+/**
+ * Reads a statement that adds to a column, or compares one, with the type that the schema gives
+ * that column.
+ */
 final class TypedStatements {
 
   private TypedStatements() {}
@@ -18,7 +21,7 @@ final class TypedStatements {
     String text = draft.sql().map(value -> SqlWrite.text(value.asValue())).orElse("");
     if (!sql.shape().writes()
         || !sql.shape().updates()
-        || Stream.of("+", "-", "||").noneMatch(text::contains)) {
+        || Stream.of("+", "-", "||", "<", ">").noneMatch(text::contains)) {
       return sql;
     }
     boolean sameParameters =

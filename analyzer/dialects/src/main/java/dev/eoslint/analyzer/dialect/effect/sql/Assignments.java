@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The assignments of a {@code SET} clause. */
@@ -28,6 +29,7 @@ final class Assignments {
 
   private final List<Assignment> all = new ArrayList<>();
   private final Set<String> owners;
+  private final ColumnReads reads;
   private boolean understood = true;
 
   /**
@@ -36,8 +38,9 @@ final class Assignments {
    * @param clause what stands behind {@code SET}
    * @param owners names that qualify columns of the row that is changed, in lower case
    */
-  Assignments(Tokens clause, Set<String> owners) {
+  Assignments(Tokens clause, Optional<String> table, Set<String> owners) {
     this.owners = owners;
+    this.reads = new ColumnReads(table.orElse(""), owners);
     for (Tokens part : clause.split(",")) {
       boolean several = part.isSymbol(0, "(");
       int equals = several ? part.closing(0) + 1 : 1;
@@ -62,6 +65,44 @@ final class Assignments {
     Map<String, Change> changes = new HashMap<>();
     all.forEach(each -> changes.put(each.target().column(owners), changeBy(each, operands)));
     return changes;
+  }
+
+  /** Returns the other columns that they read, and do not change. */
+  Set<String> copiedColumns() {
+    Set<String> copied = new TreeSet<>();
+    all.forEach(each -> copied.addAll(reads.in(each.value())));
+    all.forEach(each -> copied.remove(each.target().column(owners)));
+    return copied;
+  }
+
+  /**
+   * Returns the condition under which each value changes its column again. That of {@code n =
+   * IF(test, n + 1, n)} is the test, and any other has no tokens.
+   */
+  List<Tokens> conditionsOfValues() {
+    return all.stream()
+        .filter(each -> !onlyChooses(each) || readsChange(each))
+        .map(this::conditionOf)
+        .toList();
+  }
+
+  private Tokens conditionOf(Assignment assignment) {
+    Tokens value = assignment.value().withoutCasts();
+    List<Tokens> parts = List.of();
+    if (value.function().equals("if")) {
+      parts = value.inside(1).split(",");
+    } else if (value.isWord(0, "CASE")
+        && value.isWord(1, "WHEN")
+        && value.outermost(any -> true).count() == 2
+        && value.isWord(value.size() - 1, "END")) {
+      parts =
+          value.between(2, value.size() - 1).split("THEN").stream()
+              .flatMap(part -> part.split("ELSE").stream())
+              .toList();
+    }
+    return parts.size() == 3 && isOldValue(parts.get(2), assignment.target())
+        ? parts.get(0)
+        : value.between(0, 0);
   }
 
   private Change changeBy(Assignment assignment, SqlOperands operands) {
@@ -107,19 +148,20 @@ final class Assignments {
     return classify(table, where, merging)
         .under(
             List.of(
-                new ConditionalWrite(table.orElse(""), this, where, inserted, /* alone= */ true)));
+                new ConditionalWrite(
+                    table.orElse(""), this, where, inserted, merging.types(), /* alone= */ true)));
   }
 
   private Statement classify(Optional<String> table, Tokens where, Merging merging) {
     List<Assignment> selfReferring = all.stream().filter(this::refersToItself).toList();
-    if (understood && selfReferring.isEmpty()) {
+    boolean repeats = all.stream().noneMatch(this::readsChange);
+    if (understood && selfReferring.isEmpty() && repeats) {
       return Statement.repeats(table);
     } else if (!understood
         || !where.isExpression()
         || !all.stream().map(Assignment::value).allMatch(Tokens::isExpression)) {
       return Statement.undecided(table);
     }
-    boolean repeats = true;
     for (Assignment assignment : selfReferring) {
       Optional<String> operator = change(assignment.value(), assignment.target());
       Merging.Outcome outcome = combination(assignment, table.orElse(""), merging);
@@ -128,7 +170,36 @@ final class Assignments {
         return Statement.adds(described(assignment.target().name(), operator.get()), table);
       }
     }
-    return repeats ? Statement.repeats(table) : Statement.undecided(table);
+    return repeats
+        ? Statement.repeats(table)
+        : lostCopy().map(harm -> Statement.adds(harm, table)).orElse(Statement.undecided(table));
+  }
+
+  /** Returns whether a value reads what the statement changes, other than its own old value. */
+  private boolean readsChange(Assignment assignment) {
+    Set<String> read = reads.in(assignment.value());
+    if (mentionsTarget(assignment)) {
+      read.remove(assignment.target().column(owners));
+    }
+    return all.stream().anyMatch(each -> read.contains(each.target().column(owners)));
+  }
+
+  /**
+   * Describes the copy of a column that a later assignment overwrites. After an earlier one, MySQL
+   * copies the new value in each attempt, and other databases the old one.
+   */
+  private Optional<String> lostCopy() {
+    for (int index = 0; index < all.size(); index++) {
+      Assignment copy = all.get(index);
+      for (Assignment later : all.subList(index + 1, all.size())) {
+        if (!mentionsTarget(copy) && isOldValue(copy.value(), later.target())) {
+          return Optional.of(
+              "a retry copies the new value of '%s' to '%s', and the old one is lost"
+                  .formatted(later.target().name(), copy.target().name()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Judges an assignment of the old value and further terms. Any other form merges nothing. */
@@ -181,18 +252,7 @@ final class Assignments {
 
   /** {@code VALUES(n)} is the new value, and a subquery has columns of its own. */
   private boolean mentionsTarget(Assignment assignment) {
-    Tokens value = assignment.value();
-    int index = 0;
-    while (index < value.size()) {
-      if (isSelf(value.get(index), assignment.target()) && !value.isSymbol(index + 1, "(")) {
-        return true;
-      }
-      boolean foreign =
-          value.isSymbol(index, "(")
-              && (value.isWord(index - 1, "VALUES") || value.isWord(index + 1, "SELECT"));
-      index = foreign ? value.closing(index) : index + 1;
-    }
-    return false;
+    return reads.ofRow(assignment.value()).anyMatch(name -> isSelf(name, assignment.target()));
   }
 
   /** {@code EXCLUDED.n} and columns of other tables are no self reference. */

@@ -184,7 +184,7 @@ record ChangedRow(
     if (negated || test.find("NOT", 0).isPresent()) {
       return found
           .filter(row -> test.isWord(0, "EXISTS") && row.match() == RowMatch.MATCHES)
-          .map(row -> new Rematch(RowMatch.NO_LONGER, row.column()))
+          .map(row -> new Rematch(RowMatch.NO_LONGER, row.column(), row.byLastValue()))
           .orElse(Rematch.UNKNOWN);
     } else if (found.isPresent() && test.isWord(1, "IN") && !mentionsChange(test.between(0, 1))) {
       return found.get();

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the columns of a schema hold, as far as it bears on adding to them. */
+/** What the columns of a schema hold, as far as it bears on a second update. */
 public final class ColumnTypes {
 
   /** The kinds of content. */
@@ -16,6 +16,8 @@ public final class ColumnTypes {
     /** JSON that may be an object or an array. */
     JSON,
     JSON_ARRAY,
+    /** A time, which is stored with fewer digits than a parameter may have. */
+    ROUNDED_TIME,
     /** Anything else, such as a number or a text. */
     PLAIN,
     UNKNOWN
@@ -51,7 +53,18 @@ public final class ColumnTypes {
             ? Content.JSON_ARRAY
             : Content.JSON;
       }
+      case "date", "smalldatetime" -> Content.ROUNDED_TIME;
+      case "datetime" -> hasMicroseconds(definition) ? Content.PLAIN : Content.ROUNDED_TIME;
+      case "timestamp", "timestamptz", "datetime2" ->
+          definition.isSymbol(2, "(") && !hasMicroseconds(definition)
+              ? Content.ROUNDED_TIME
+              : Content.PLAIN;
       default -> Content.PLAIN;
     };
+  }
+
+  private static boolean hasMicroseconds(Tokens definition) {
+    return definition.isSymbol(2, "(")
+        && definition.at(3).filter(digits -> digits.text().compareTo("6") >= 0).isPresent();
   }
 }

@@ -21,10 +21,11 @@ record ConditionalWrite(
     Assignments assignments,
     Tokens condition,
     Map<String, Tokens> inserted,
+    ColumnTypes types,
     boolean alone) {
 
   ConditionalWrite besideOthers() {
-    return new ConditionalWrite(table, assignments, condition, inserted, /* alone= */ false);
+    return new ConditionalWrite(table, assignments, condition, inserted, types, /* alone= */ false);
   }
 
   /**
@@ -33,19 +34,31 @@ record ConditionalWrite(
    * @param parameters gives the value of a placeholder, by its name or its position from 1
    */
   Rematch rematch(Function<String, Optional<Operand>> parameters) {
-    Rematch own = ofOwnRow(parameters);
+    return amongOthers(ofOwnRow(condition, parameters));
+  }
+
+  /** Returns whether a retry meets a condition under which one of its values changes again. */
+  Rematch rematchInValues(Function<String, Optional<Operand>> parameters) {
+    return amongOthers(
+        Rematch.ofAny(
+            assignments.conditionsOfValues().stream()
+                .map(test -> ofOwnRow(test, parameters))
+                .toList()));
+  }
+
+  private Rematch amongOthers(Rematch own) {
     // A condition on one write is none on the others.
     return alone || own.holds() ? own : Rematch.UNKNOWN;
   }
 
-  private Rematch ofOwnRow(Function<String, Optional<Operand>> parameters) {
-    if (condition.isEmpty()) {
+  private Rematch ofOwnRow(Tokens test, Function<String, Optional<Operand>> parameters) {
+    if (test.isEmpty()) {
       return Rematch.AS_BEFORE;
-    } else if (condition.size() == 1 && condition.isWord(0, "FALSE")) {
+    } else if (test.size() == 1 && test.isWord(0, "FALSE")) {
       return new Rematch(RowMatch.NO_LONGER, "false");
     }
     ChangedRow updated = updated(parameters);
-    Rematch afterUpdate = updated.meets(condition);
+    Rematch afterUpdate = updated.meets(test);
     if (inserted.isEmpty() || afterUpdate.holds()) {
       return afterUpdate;
     }
@@ -56,16 +69,29 @@ record ConditionalWrite(
           column,
           value == null
               ? Change.UNKNOWN
-              : new Change(Change.Kind.SET, updated.operands().of(value)));
+              : asStored(column, new Change(Change.Kind.SET, updated.operands().of(value))));
     }
     Rematch afterInsert =
-        new ChangedRow(table, updated.owners(), row, updated.operands()).meets(condition);
+        new ChangedRow(table, updated.owners(), row, updated.operands()).meets(test);
     return Rematch.ofAny(List.of(afterUpdate, afterInsert));
   }
 
   /** Returns the row that the update leaves. */
   ChangedRow updated(Function<String, Optional<Operand>> parameters) {
     SqlOperands operands = new SqlOperands(parameters, inserted);
-    return new ChangedRow(table, assignments.owners(), assignments.changes(operands), operands);
+    Map<String, Change> changes = assignments.changes(operands);
+    changes.replaceAll(this::asStored);
+    return new ChangedRow(table, assignments.owners(), changes, operands);
+  }
+
+  /** A rounded time may be earlier or later than the one that a retry compares it with. */
+  private Change asStored(String column, Change change) {
+    boolean given =
+        change.value() instanceof Operand.Variable || change.value() instanceof Operand.Named;
+    return given && types.of(table, column) == ColumnTypes.Content.ROUNDED_TIME
+        ? new Change(
+            change.kind(),
+            new Operand.Computed(List.of(new Operand.Constant("rounded"), change.value())))
+        : change;
   }
 }

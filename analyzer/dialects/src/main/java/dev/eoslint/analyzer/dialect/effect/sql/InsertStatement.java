@@ -91,7 +91,7 @@ final class InsertStatement {
     for (int index = 0; row.size() == columns.size() && index < row.size(); index++) {
       inserted.put(columns.get(index), row.get(index));
     }
-    return new Assignments(tokens.between(start, end), owners)
+    return new Assignments(tokens.between(start, end), table, owners)
         .classify(table, tokens.condition(end), inserted, merging);
   }
 

@@ -36,7 +36,7 @@ final class Merge {
                 : branch.between(
                     branch.findAny(List.of("AND"), 0) + 1, branch.findAny(List.of("THEN"), 0));
         updates.add(
-            new Assignments(branch.between(set + 1, end), owners)
+            new Assignments(branch.between(set + 1, end), table, owners)
                 .classify(table, condition, Map.of(), merging));
       }
     }

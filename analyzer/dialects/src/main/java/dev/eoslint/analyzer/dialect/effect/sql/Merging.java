@@ -34,6 +34,7 @@ public record Merging(ColumnTypes types, boolean sameParameters) {
   Outcome of(String table, String column, Tokens value, List<Tokens> operands) {
     Content content = types.of(table, column);
     if (content == Content.PLAIN
+        || content == Content.ROUNDED_TIME
         || content == Content.JSON_ARRAY
         || value.contains(JsonLiterals.ARRAY)) {
       return Outcome.ACCUMULATES;

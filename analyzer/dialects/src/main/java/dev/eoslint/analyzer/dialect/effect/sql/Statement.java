@@ -1,11 +1,14 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import dev.eoslint.analyzer.dialect.effect.condition.Change;
 import dev.eoslint.analyzer.dialect.effect.condition.Operand;
 import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -82,6 +85,26 @@ public record Statement(
    */
   public Rematch rematch(Function<String, Optional<Operand>> parameters) {
     return Rematch.ofAny(updates.stream().map(update -> update.rematch(parameters)).toList());
+  }
+
+  /** As {@link #rematch}, for the conditions in its values, which leave the row count alone. */
+  public Rematch rematchInValues(Function<String, Optional<Operand>> parameters) {
+    return Rematch.ofAny(
+        updates.stream().map(update -> update.rematchInValues(parameters)).toList());
+  }
+
+  /** Returns what its updates do to each column. */
+  public Map<String, Change> changes(Function<String, Optional<Operand>> parameters) {
+    Map<String, Change> changes = new TreeMap<>();
+    updates.forEach(update -> changes.putAll(update.updated(parameters).changes()));
+    return changes;
+  }
+
+  /** Returns the names in the values of its updates that may be columns which they leave alone. */
+  public List<String> copiedColumns() {
+    return updates.stream()
+        .flatMap(update -> update.assignments().copiedColumns().stream())
+        .toList();
   }
 
   Statement under(List<ConditionalWrite> conditions) {

@@ -29,7 +29,12 @@ final class Update {
 
     Set<String> owners = new LinkedHashSet<>();
     firstNames(target).forEach(owners::add);
-    return new Assignments(tokens.between(set.getAsInt() + 1, end), owners)
+    Tokens joined = tokens.between(end, tokens.findAny(List.of("WHERE"), end));
+    if (tokens.isWord(end, "FROM") && table.filter(joined::contains).isPresent()) {
+      // Under any name, a join of the table with itself reads the rows before the change.
+      firstNames(joined).forEach(owners::add);
+    }
+    return new Assignments(tokens.between(set.getAsInt() + 1, end), table, owners)
         .classify(table, tokens.condition(end), Map.of(), merging);
   }
 

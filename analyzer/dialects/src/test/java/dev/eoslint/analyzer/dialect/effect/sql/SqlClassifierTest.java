@@ -142,7 +142,8 @@ class SqlClassifierTest {
     Statement statement = SqlClassifier.classify(sql);
 
     assertThat(statement.operation()).isEqualTo(WriteOperation.ADD);
-    assertThat(rematchOf(sql)).isEqualTo(new Rematch(RowMatch.NO_LONGER, guard));
+    assertThat(rematchOf(sql))
+        .isEqualTo(new Rematch(RowMatch.NO_LONGER, guard, /* byLastValue= */ sql.contains("<>")));
   }
 
   @ParameterizedTest
