@@ -55,7 +55,11 @@ public record FlowSemantics(
       if (function.isPresent() || UnseenCalls.executesUnknownTask(call)) {
         unread.addFunction(call);
       }
-      plain(call).ifPresent(what -> trace.add(what, call.site(), call.frame()));
+      Optional<Event.What> plain = plain(call);
+      plain.ifPresent(what -> trace.add(what, call.site(), call.frame()));
+      if (plain.equals(Optional.of(Event.Plain.ENQUEUES))) {
+        unread.addQueue(call);
+      }
     }
   }
 

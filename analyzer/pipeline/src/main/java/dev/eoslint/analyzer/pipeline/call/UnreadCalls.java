@@ -79,12 +79,27 @@ public final class UnreadCalls {
   /** Records a function of unknown code that a library runs in a transaction, or as its task. */
   void addFunction(Invocation call) {
     Event.Obstacle obstacle = UnseenReasons.UNKNOWN_FUNCTION;
+    add(
+        call,
+        "The function given to '%s' %s.".formatted(call.method(), obstacle.predicate()),
+        obstacle.remedy());
+  }
+
+  /** Records that a transaction puts record data into a queue, which a retry does again. */
+  void addQueue(Invocation call) {
+    add(
+        call,
+        "A retry puts the record into this queue again, and what takes it from there was not followed.",
+        "Do that work in the listener, or check that it is safe to repeat and suppress 'not-checked' here.");
+  }
+
+  private void add(Invocation call, String reason, String remedy) {
     if (call.site().library().isEmpty() && KafkaTransactions.surround(call)) {
       facts.see(
           new UnreadCall(
               call.site(),
-              "The function given to '%s' %s.".formatted(call.method(), obstacle.predicate()),
-              obstacle.remedy(),
+              reason,
+              remedy,
               /* inProcess= */ false,
               KafkaTransactions.beginsAround(call.state(), call.frame()),
               Optional.empty()));
