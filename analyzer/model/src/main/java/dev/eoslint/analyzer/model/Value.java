@@ -152,8 +152,16 @@ public sealed interface Value {
    * @param coarse whether instances often get the same one, as they do a date
    */
   record Random(String evidence, List<Site> origins, boolean coarse) implements Value {
+    /** Among so many, two of ten instances draw the same number in about one start of 2,000. */
+    private static final long ENOUGH_NUMBERS = 100_000;
+
     public Random {
       origins = List.copyOf(origins);
+    }
+
+    /** Returns this value as one of so many numbers, which instances may share if they are few. */
+    public Random below(long bound) {
+      return new Random(evidence, origins, coarse || bound < ENOUGH_NUMBERS);
     }
 
     /** Creates a value that no two instances get. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint.account;
 
+import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.ClientConfig;
@@ -22,8 +23,10 @@ import java.util.stream.Stream;
 /**
  * Accounts for the transactional ids in one environment. {@link UndecidedSettings} has the unknown
  * ones.
+ *
+ * @param everywhere the deployments of all environments
  */
-record IdItems(KafkaApplication application, MainFindings findings) {
+record IdItems(KafkaApplication application, MainFindings findings, List<Deployment> everywhere) {
   private static final String KEY = MainSetting.TRANSACTIONAL_ID.key();
 
   Stream<CheckedItem> all() {
@@ -84,12 +87,33 @@ record IdItems(KafkaApplication application, MainFindings findings) {
           : Items.IDS.notChecked(
               info.site(), reason + ", and no other has an id.", Items.NAME_FILE);
     }
-    return runsAlone(producer.module())
+    return runsAlone(producer.module()) && !isSharedWithSibling(id, producer.module())
         ? Items.IDS.passed(
             info.site(),
             PassGrounds.OfId.SINGLE_INSTANCE,
             "The id is constant, but the only instance stops before its successor starts.")
         : MainFindings.undecided(info, Items.IDS);
+  }
+
+  /**
+   * Returns whether a folder deploys a module under two names, as it does a server and its worker,
+   * and the id comes from neither.
+   */
+  private boolean isSharedWithSibling(TransactionalIdentity id, ApplicationModule module) {
+    List<Deployment> all =
+        everywhere.stream().filter(each -> each.module().equals(Optional.of(module))).toList();
+    return all.stream()
+            .noneMatch(each ->
+                id.value().origins().stream()
+                    .anyMatch(origin -> origin.file().equals(each.site().file())))
+        && all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> Folders.parent(each.site().file()),
+                    Collectors.mapping(Deployment::name, Collectors.toSet())))
+            .values()
+            .stream()
+            .anyMatch(names -> names.size() > 1);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeployedModel;
+import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -39,7 +40,7 @@ public final class MainCheckSurvey {
     List<CheckedItem> followed =
         Stream.concat(
                 main.failures(each -> !runs.test(each.rule(), each.site().file())),
-                deployed.stream().flatMap(model -> in(model.application(), main, read)))
+                in(deployed, main, read))
             .toList();
     UnfollowedItems unfollowed = new UnfollowedItems(read, followed, causes);
     LostCode lost = new LostCode(read.application().flows(), gaps);
@@ -75,8 +76,7 @@ public final class MainCheckSurvey {
   public static Set<Site> uncheckedIn(
       List<DeployedModel> models, ReadApplication read, List<Finding> findings) {
     MainFindings main = new MainFindings(findings);
-    return models.stream()
-        .flatMap(model -> in(model.application(), main, read))
+    return in(models, main, read)
         .filter(item -> item.outcome() == CheckedItem.Outcome.NOT_CHECKED)
         .map(CheckedItem::site)
         .collect(Collectors.toUnmodifiableSet());
@@ -93,11 +93,21 @@ public final class MainCheckSurvey {
   }
 
   private static Stream<CheckedItem> in(
-      KafkaApplication application, MainFindings findings, ReadApplication read) {
+      List<DeployedModel> models, MainFindings findings, ReadApplication read) {
+    List<Deployment> everywhere =
+        models.stream().flatMap(model -> model.application().deployments().stream()).toList();
+    return models.stream().flatMap(model -> in(model.application(), everywhere, findings, read));
+  }
+
+  private static Stream<CheckedItem> in(
+      KafkaApplication application,
+      List<Deployment> everywhere,
+      MainFindings findings,
+      ReadApplication read) {
     EffectItems effects = new EffectItems(application, findings);
     return Stream.of(
             new ConsumerItems(application, read, findings).all(),
-            new IdItems(application, findings).all(),
+            new IdItems(application, findings, everywhere).all(),
             new UndecidedSettings(application, read.withLibraries(), site -> true)
                 .all().stream()
                     .map(each -> new Items(MainCheck.of(each.setting())).notChecked(each.gap())),

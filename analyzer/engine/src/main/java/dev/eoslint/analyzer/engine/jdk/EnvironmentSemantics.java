@@ -62,7 +62,7 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
     }
     Value receiver = invocation.receiver().get().asValue();
     if (receiver instanceof Value.Random random) {
-      return Optional.of(AbstractValue.of(random.seenAt(invocation.site())));
+      return Optional.of(AbstractValue.of(drawnBy(invocation, random).seenAt(invocation.site())));
     } else if (receiver instanceof Value.PerInstance && HOST_NAMES.contains(invocation.method())) {
       return invocation.receiver();
     }
@@ -142,6 +142,20 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
             invocation.argumentOrOpaque(0).text().filter(key -> !map.entries().containsKey(key)))
         .flatMap(key -> environment.definedProperty(key, invocation.site()))
         .map(AbstractValue::of);
+  }
+
+  /**
+   * Returns what a call on a generator gives. The last argument of {@code nextInt} is its bound.
+   */
+  private static Value.Random drawnBy(Invocation call, Value.Random generator) {
+    return call.arguments().reversed().stream()
+        .limit(1)
+        .filter(_ -> call.method().startsWith("next"))
+        .flatMap(bound -> bound.text().stream())
+        .filter(bound -> bound.matches("\\d{1,18}"))
+        .map(bound -> generator.below(Long.parseLong(bound)))
+        .findFirst()
+        .orElse(generator);
   }
 
   private AbstractValue variable(Invocation invocation) {

@@ -15,6 +15,7 @@ record PlaceholderEvaluator(Site site, PropertyLookup properties) {
   private static final Pattern RANDOM =
       Pattern.compile(
           "random\\.(?:uuid|shortuuid|uuid2|value|port|int|integer|long|float)\\b.*|quarkus\\.uuid");
+  private static final Pattern UPPER_BOUND = Pattern.compile("\\b(\\d{1,18})\\s*+[)\\]]$");
   private static final Pattern LITERAL_STRING = Pattern.compile("\\s*'((?:[^']|'')*)'\\s*");
   private static final Pattern ENVIRONMENT_READ =
       Pattern.compile(
@@ -49,7 +50,9 @@ record PlaceholderEvaluator(Site site, PropertyLookup properties) {
    */
   Value reference(String name, Optional<Supplier<Value>> defaultValue) {
     if (RANDOM.matcher(name).matches()) {
-      return new Value.Random("${" + name + "}", List.of(site));
+      Value.Random random = new Value.Random("${" + name + "}", List.of(site));
+      Matcher bound = UPPER_BOUND.matcher(name);
+      return bound.find() ? random.below(Long.parseLong(bound.group(1))) : random;
     }
     return properties
         .find(name)
