@@ -112,6 +112,11 @@ final class ListenerConsumers {
     return consumer;
   }
 
+  /** Returns the string of an attribute with its placeholders resolved. */
+  Value resolve(AnnotationValue attribute, Execution at) {
+    return topics.written(attribute, at);
+  }
+
   /** Before Spring Kafka 2.3, a container does not turn auto-commit off. */
   private ClientConfig inContainer(ClientConfig config) {
     return leavesAutoCommit ? BootSettings.withoutContainer(config) : config;
