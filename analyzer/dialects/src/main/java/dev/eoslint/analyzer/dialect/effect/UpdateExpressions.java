@@ -25,6 +25,8 @@ import java.util.regex.Pattern;
 record UpdateExpressions(Draft draft) {
   private static final Pattern ASSIGNMENT =
       Pattern.compile("(?<![\\w.#:])([\\w.#]++)\\s*+=\\s*+(:\\w++)?");
+  private static final Pattern COPY =
+      Pattern.compile("(?<![\\w.#:])([\\w.#]++)\\s*+=\\s*+([\\w.#]++)\\s*+(?:,|$)");
   private static final Pattern ADDITION = Pattern.compile("(?:\\bADD\\s|,)\\s*+([\\w.#]++)\\s++:");
   private static final Pattern COMPARISON =
       Pattern.compile("(?<![\\w.#:])([\\w.#]++)\\s*+([<>=]++)\\s*+(:\\w++)");
@@ -58,7 +60,19 @@ record UpdateExpressions(Draft draft) {
         || LibraryName.DYNAMO_LIST_APPEND.matches(text)
         || COUNTING.matcher(text).find()) {
       draft.accumulates("a retry changes the value again");
+    } else if (overwritesCopy(text)) {
+      draft.accumulates("a retry copies the new value of an attribute, and the old one is lost");
     }
+  }
+
+  /** Returns whether an update of DynamoDB, which reads the old item, copies what it also sets. */
+  private static boolean overwritesCopy(String text) {
+    List<String> targets = ASSIGNMENT.matcher(text).results().map(set -> set.group(1)).toList();
+    return text.strip().toLowerCase(Locale.ROOT).startsWith("set ")
+        && COPY.matcher(text)
+            .results()
+            .anyMatch(
+                copy -> !copy.group(1).equals(copy.group(2)) && targets.contains(copy.group(2)));
   }
 
   /**

@@ -5,12 +5,14 @@ import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Checks;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.guard.Store;
+import dev.eoslint.analyzer.dialect.effect.origin.StoredRead;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.PathFact;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,7 +26,21 @@ public final class CopiedValues {
   /** A read whose answer the run has since made stale. */
   private record Overwritten(Check read) implements PathFact {}
 
+  /** Labels a value of a row that was read as a whole. */
+  private record Picked(Check read) implements StoredRead {}
+
   private CopiedValues() {}
+
+  /**
+   * Returns the label for a column that the code takes from {@code row}; none if no query gave it.
+   */
+  public static Set<Integer> picked(AbstractValue row, String column, State state) {
+    return Checks.among(row.sources(), state).stream()
+        .reduce((earlier, later) -> later)
+        .filter(query -> query.column().isEmpty())
+        .map(query -> Set.of(state.addFact(new Picked(query.ofColumn(column, query.kind())))))
+        .orElseGet(Set::of);
+  }
 
   /** Returns a test for the reads of a column, in any row. */
   public static Predicate<Check> column(Store table, String name) {
@@ -48,14 +64,21 @@ public final class CopiedValues {
    */
   public static boolean completes(
       Predicate<Check> place, List<AbstractValue> content, State state) {
+    Set<Integer> sources = Sources.ofAll(content, state);
     List<Check> copied =
-        Computed.readsIn(AbstractValue.derivedFrom(Sources.ofAll(content, state)), state).stream()
+        Stream.concat(
+                Computed.readsIn(AbstractValue.derivedFrom(sources), state).stream(),
+                sources.stream()
+                    .flatMap(id -> state.statuses(id, Picked.class).stream())
+                    .map(Picked::read))
             .filter(place.negate())
             .toList();
     copied.forEach(read -> note(new Copied(read), state));
-    Stream.concat(
+    Stream.of(
             Checks.made(state).stream(),
+            state.allStatuses(Picked.class).stream().map(Picked::read),
             state.allStatuses(Computed.Operand.class).stream().map(Computed.Operand::column))
+        .flatMap(reads -> reads)
         .filter(place)
         .toList()
         .forEach(read -> note(new Overwritten(read), state));

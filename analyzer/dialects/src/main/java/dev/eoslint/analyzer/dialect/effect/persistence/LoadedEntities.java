@@ -456,13 +456,13 @@ public final class LoadedEntities implements LibrarySemantics, FlowTracker {
    * Returns whether a retry may give a field of a loaded entity another value, or load another row.
    */
   boolean mayDifferInRetry(AbstractValue entity, Invocation save) {
-    return parts
-        .queryOf(entity, save.state())
-        .filter(row ->
+    return entity.alternatives().stream()
+        .flatMap(each -> parts.queryOf(each, save.state()).stream())
+        .anyMatch(row ->
             recomputed.contains(new Query(row, save))
                 || Checks.made(save.state()).stream()
-                    .anyMatch(read -> read.site().equals(row.site()) && lists.mayChangeAgain(read)))
-        .isPresent();
+                    .anyMatch(
+                        read -> read.site().equals(row.site()) && lists.mayChangeAgain(read)));
   }
 
   /** Returns whether the assignments to {@code entity} were already recorded one by one. */

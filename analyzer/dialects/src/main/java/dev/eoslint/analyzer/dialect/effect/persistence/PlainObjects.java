@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.persistence;
 
+import dev.eoslint.analyzer.dialect.effect.call.CopiedValues;
 import dev.eoslint.analyzer.dialect.effect.guard.Check;
 import dev.eoslint.analyzer.dialect.effect.guard.Computed;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
@@ -48,7 +49,29 @@ record PlainObjects(EntityMappings mappings) implements FlowTracker {
         .or(() ->
             amount(owner, field, state)
                 .map(column -> Set.of(state.addFact(new Computed.Operand(column)))))
-        .orElseGet(Set::of);
+        .orElseGet(() -> isOfEntity(owner) ? Set.of() : CopiedValues.picked(owner, field, state));
+  }
+
+  /** Labels {@code row.get("due")}, as for the map that {@code queryForMap} returns. */
+  @Override
+  public AbstractValue unknownResult(Invocation call, AbstractValue result) {
+    return call.argument(0)
+        .filter(any -> call.method().startsWith("get"))
+        .flatMap(AbstractValue::text)
+        .flatMap(
+            column -> call.receiver().map(row -> CopiedValues.picked(row, column, call.state())))
+        .filter(label -> !label.isEmpty())
+        .map(result::withSources)
+        .orElse(result);
+  }
+
+  @Override
+  public AbstractValue modelledResult(Invocation call, AbstractValue result) {
+    return result instanceof Opaque ? unknownResult(call, result) : result;
+  }
+
+  private boolean isOfEntity(Opaque owner) {
+    return owner.typeIfOpaque().flatMap(JavaType::symbol).filter(mappings::isEntity).isPresent();
   }
 
   @Override

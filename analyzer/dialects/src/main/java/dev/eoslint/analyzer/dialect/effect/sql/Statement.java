@@ -5,9 +5,11 @@ import dev.eoslint.analyzer.dialect.effect.condition.Operand;
 import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -122,6 +124,19 @@ public record Statement(
     return agree ? first : undecided(Optional.empty());
   }
 
+  /** Returns whether a write changes a column that an earlier one has copied. */
+  private static boolean overwritesCopy(List<Statement> parts) {
+    Set<List<Object>> copied = new HashSet<>();
+    for (Statement part : parts) {
+      if (part.changes(unbound -> Optional.empty()).keySet().stream()
+          .anyMatch(column -> copied.contains(List.of(part.table, column)))) {
+        return true;
+      }
+      part.copiedColumns().forEach(column -> copied.add(List.of(part.table, column)));
+    }
+    return false;
+  }
+
   /** Returns what several writes do. They do harm when one does. */
   static Statement together(List<Statement> parts, Optional<String> table) {
     if (parts.size() == 1) {
@@ -133,7 +148,7 @@ public record Statement(
                 part.operation == WriteOperation.ADD || part.operation == WriteOperation.UNKNOWN)
             .toList();
     if (unsafe.isEmpty()) {
-      return repeats(table);
+      return overwritesCopy(parts) ? undecided(table) : repeats(table);
     }
     List<ConditionalWrite> updates =
         unsafe.stream()
