@@ -118,7 +118,7 @@ final class InProcessCalls {
 
     /** Returns whether it sets a property, or adds or removes a part, of an object in memory. */
     private boolean fillsObject() {
-      return Guess.SETTING_METHOD.matches(call.method()) && call.arguments().size() <= 1
+      return (Guess.SETTING_METHOD.matches(call.method()) && call.arguments().size() <= 1)
           || (isInMemory()
               && (name().hasOnly(Guess.FILLING_VERB)
                   || Guess.CONTAINER_METHOD.matches(call.method())
