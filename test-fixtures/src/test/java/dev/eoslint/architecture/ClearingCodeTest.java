@@ -21,6 +21,7 @@ final class ClearingCodeTest {
           "HandedCode",
           "IdleCode",
           "IdleLibraryCalls",
+          "InProcessCalls",
           "InertCode",
           "ProceedingAdvice",
           "QueryMethods",
