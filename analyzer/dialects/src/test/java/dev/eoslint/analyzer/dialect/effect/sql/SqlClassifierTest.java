@@ -23,10 +23,25 @@ class SqlClassifierTest {
         "WITH recent AS (SELECT * FROM orders) SELECT * FROM recent",
         "from Order o where o.id = :id",
         "-- look it up\nselect 1 from dual",
-        "/* hint */ SELECT nextval('order_seq')"
+        "/* hint */ SELECT nextval('order_seq')",
+        "SELECT now()",
+        "SELECT LAST_INSERT_ID()",
+        "SELECT pg_advisory_xact_lock(hashtext(?))",
+        "SELECT EXISTS (SELECT 1 FROM orders WHERE soundex(name) = ?)"
       })
   void readsOnly(String sql) {
     assertThat(SqlClassifier.classify(sql).operation()).isEqualTo(WriteOperation.READ);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT book_seat(?)",
+        "select coalesce(hall.book_seat(:seat), 0)",
+        "SELECT book_seat(?) FROM dual"
+      })
+  void storedFunctionMayWrite(String sql) {
+    assertThat(SqlClassifier.classify(sql).operation()).isEqualTo(WriteOperation.UNKNOWN);
   }
 
   @ParameterizedTest
