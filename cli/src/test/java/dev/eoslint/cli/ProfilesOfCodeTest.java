@@ -103,6 +103,16 @@ final class ProfilesOfCodeTest {
   }
 
   @Test
+  void argumentOfTheMainMethodLeavesASettingOpen() throws IOException {
+    rentals.addPackaged("KEY=false");
+    start("SpringApplication.run(App.class, \"--KEY=true\");");
+    rentals.assertOnlyUnchecked();
+
+    start("SpringApplication.run(App.class, \"--spring.kafka.client-id=rentals\");");
+    assertThat(rentals.results()).isEmpty();
+  }
+
+  @Test
   void defaultsOfTheBuilderLeaveASettingOpenIfTheyAreForKafka() throws IOException {
     start("new SpringApplicationBuilder(App.class).properties(\"KEY=true\").run(args);");
     rentals.assertOnlyUnchecked();

@@ -18,14 +18,15 @@ import java.util.stream.Stream;
  */
 record StartupProperties(JavaProject project) {
   private static final String BUILDER = "SpringApplicationBuilder";
+  private static final String KAFKA_ARGUMENT = "--spring.kafka.";
 
   /**
    * Returns {@code variables} with an unknown value for each property that {@code
-   * System.setProperty} names. Such a property overrides the files, but the call may come too late
-   * or under a condition.
+   * System.setProperty} names, and each of Kafka that is written as an argument of {@code run}.
+   * Such a property overrides the files, but the call may come too late or under a condition.
    */
   Map<String, Value> over(Map<String, Value> variables) {
-    if (!project.mentions("System.setProperty(")) {
+    if (!project.mentions("System.setProperty(", KAFKA_ARGUMENT)) {
       return variables;
     }
     Map<String, Value> all = new HashMap<>(variables);
@@ -36,6 +37,10 @@ record StartupProperties(JavaProject project) {
                 name -> call.scope().flatMap(Expression::lastName).equals(Optional.of("System")))
             .ifPresent(name ->
                 all.put(name, new Value.External(name, Optional.empty(), List.of(call.site()))));
+      }
+      for (Expression.Literal argument : argumentsIn(method).toList()) {
+        String name = argument.text().substring("--".length()).split("=", 2)[0];
+        all.put(name, new Value.External(name, Optional.empty(), List.of(argument.site())));
       }
     }
     return all;
@@ -50,6 +55,14 @@ record StartupProperties(JavaProject project) {
                     .flatMap(call -> call.arguments().stream())
                     .map(argument -> ConstantTexts.of(argument, method.owner())))
             .anyMatch(text -> text.map(known -> known.contains("kafka")).orElse(true));
+  }
+
+  /** Returns the arguments for Kafka in a method that calls {@code run}, also those in an array. */
+  private static Stream<Expression.Literal> argumentsIn(MethodSymbol method) {
+    return method
+        .find(Expression.Literal.class)
+        .filter(literal -> literal.text().startsWith(KAFKA_ARGUMENT))
+        .filter(any -> callsIn(method, "run").findAny().isPresent());
   }
 
   private Stream<MethodSymbol> methodsBeside(String... launchers) {
