@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.Serializers;
 import dev.eoslint.analyzer.dialect.spring.factory.StreamsConfigurers;
 import dev.eoslint.analyzer.dialect.spring.factory.TransactionRequirements;
+import dev.eoslint.analyzer.dialect.spring.factory.UnappliedChanges;
 import dev.eoslint.analyzer.dialect.spring.listener.ContainersInCode;
 import dev.eoslint.analyzer.dialect.spring.listener.SpringListeners;
 import dev.eoslint.analyzer.engine.interpreter.Interpreter;
@@ -163,9 +164,9 @@ final class SpringApplication implements DialectSession {
 
   @Override
   public void finish() {
-
     deliveries.finish();
     containers.finish();
+    new UnappliedChanges(module).withdrawSafeValues();
     IgnoredProperties ignored = new IgnoredProperties(module);
     new ConfiguredClients(module, beans, ignored).add(boot.producer());
     new NeededProperties(module).report();

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.dialect.aop.AssumedAdvice;
 import dev.eoslint.analyzer.dialect.aop.Callee;
 import dev.eoslint.analyzer.dialect.aop.Callee.Mark;
 import dev.eoslint.analyzer.dialect.aop.ClientHandlers;
+import dev.eoslint.analyzer.dialect.aop.ContainerInterceptors;
 import dev.eoslint.analyzer.dialect.aop.Weaver;
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
@@ -53,6 +54,7 @@ public final class Attachments implements CallObserver, FrameworkModel {
   private final HandedCode functions;
   private final Deferred<List<Aspect>> aspects;
   private final Deferred<List<AssumedAdvice.Assumption>> assumed;
+  private final Deferred<List<Site>> interceptors;
   private final Map<MethodSymbol, List<Event.Attached>> ofMethods = new HashMap<>();
   private final Map<Signature, List<Event.Attached>> ofCalls = new HashMap<>();
 
@@ -70,6 +72,10 @@ public final class Attachments implements CallObserver, FrameworkModel {
     this.known = annotations;
     this.functions = new HandedCode(new IdleCode(libraries));
     this.assumed = new Deferred<>(() -> new AssumedAdvice(project, new IdleCode(libraries)).find());
+    this.interceptors =
+        new Deferred<>(() ->
+            new ContainerInterceptors(project, new IdleCode(libraries).allowingReads(catalogue))
+                .find());
     this.aspects =
         new Deferred<>(() ->
             Stream.concat(
@@ -166,11 +172,25 @@ public final class Attachments implements CallObserver, FrameworkModel {
 
   private Stream<Event.Attached> besideAspects(Callee callee) {
     return Stream.concat(
-        annotationsOf(callee),
+        Stream.concat(annotationsOf(callee), interceptorsOf(callee)),
         assumed.get().stream()
             .filter(advice -> advice.mayApply().test(callee))
             .map(advice ->
                 new Event.Attached(advice.site(), advice.text(), "", Event.Matters.NEVER)));
+  }
+
+  private Stream<Event.Attached> interceptorsOf(Callee callee) {
+    if (!ContainerInterceptors.mayApplyTo(callee)) {
+      return Stream.empty();
+    }
+    return interceptors.get().stream()
+        .map(code ->
+            new Event.Attached(
+                code,
+                "The container may run this interceptor, which can have side effects of its own.",
+                "Move its writes and requests into the listener.",
+                Event.Matters.ALWAYS,
+                Optional.of("This interceptor of a listener container")));
   }
 
   private Stream<Event.Attached> annotationsOf(Callee callee) {

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.effect.call;
 
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.knowledge.library.LibraryMethod;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
@@ -199,6 +200,12 @@ final class PossibleTypes {
 
   /** Returns what a function may be passed, judging by the call or variable that gets it. */
   private Stream<JavaType> passedTo(Expression function, MethodSymbol method) {
+    if (isInterceptor(method.returnType())
+        && method
+            .find(Statement.Return.class)
+            .anyMatch(it -> it.value().equals(Optional.of(function)))) {
+      return parametersOf(method.returnType());
+    }
     return Stream.concat(
         method.locals().stream()
             .filter(local -> local.declaration().initialiser().equals(Optional.of(function)))
@@ -252,7 +259,7 @@ final class PossibleTypes {
 
   /** Returns what the method of a functional interface may take. */
   private static Stream<JavaType> parametersOf(JavaType function) {
-    if (function.name().startsWith("java.util.")) {
+    if (function.name().startsWith("java.util.") || isInterceptor(function)) {
       return Stream.concat(Stream.of(PLAIN), function.arguments().stream());
     }
     return orAny(
@@ -263,6 +270,10 @@ final class PossibleTypes {
                 method
                     .parameterTypes()
                     .map(type -> TypeArguments.seenFrom(function, method.owner(), type))));
+  }
+
+  private static boolean isInterceptor(JavaType type) {
+    return type.symbol().isEmpty() && LibraryName.CONTAINER_INTERCEPTOR.matches(type.simpleName());
   }
 
   private List<JavaType> receivers(TypedExpression call) {

@@ -50,6 +50,12 @@ public final class FactorySemantics implements LibrarySemantics {
       attachToSubclass(fact, invocation);
       return Optional.of(factory);
     }
+    if (invocation.method().equals("updateConfigs")) {
+      Overrides overrides = Overrides.of(invocation.argumentOrOpaque(0), invocation.state());
+      if (overrides.complete()) {
+        facts.see(new UnappliedChanges.Update(invocation.site(), overrides.settings()));
+      }
+    }
     Optional<ClientFact> factory =
         invocation.receiver().flatMap(AbstractValue::onlyObject).flatMap(facts::client);
     return clients
