@@ -195,7 +195,7 @@ final class MapCommandTest {
 
   @Test
   void checkAndMapGiveOneAccountThatFailsNoRun() throws Exception {
-    project.replace(LISTENER, SEND, SEND + "com.vendor.Ledger.book(id);".repeat(5));
+    project.replace(LISTENER, SEND, SEND + "com.vendor.Progress.tick();".repeat(5));
     String gaps = "Not checked: 5 coverage gaps (unseen code: 5).";
 
     assertThat(project.run("check", "--fail-on-gaps").exitCode()).isZero();

@@ -74,7 +74,7 @@ public sealed interface PassGrounds {
     /** It falsifies its own condition, so a retry matches nothing. */
     OWN_CONDITION("No later record lets an earlier one pass the condition again."),
     /** A unique key rejects the copy, and the code expects that. */
-    UNIQUE_KEY("The key exists in the production store."),
+    UNIQUE_KEY("The key exists in the production store, and no part of it is null."),
     /** A check skips it in a retry, and the mark is stored before it or commits with it. */
     DUPLICATE_CHECK(
         "The mark outlasts every retry, and two consumers never pass the check for one event at once."),

@@ -1,15 +1,18 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.Effect;
+import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What the verdicts of one environment hold against its effects. A call with any cannot pass. */
 final class Objections {
@@ -17,6 +20,7 @@ final class Objections {
   private final Set<Site> redelivered = new HashSet<>();
   private final Set<Site> ofSenders = new HashSet<>();
   private final Set<Site> unreached = new HashSet<>();
+  private final Set<Site> untried = new HashSet<>();
   private final Set<Site> guardsElsewhere = new HashSet<>();
 
   /**
@@ -44,6 +48,20 @@ final class Objections {
     }
     add(flow.grounds());
     add(flow.unseenWork());
+    // The search tries a check with the mark that it reaches, also for other writes of that store.
+    List<Effect> writes =
+        flow.effects().stream()
+            .map(Flow.SideEffect::effect)
+            .filter(effect -> effect.repetition() != Effect.Repetition.READS_ONLY)
+            .toList();
+    Set<FailureDomain> reached =
+        writes.stream()
+            .filter(write -> !unreached.contains(write.site()))
+            .map(write -> write.kind().domain())
+            .collect(Collectors.toSet());
+    writes.stream()
+        .filter(write -> !reached.contains(write.kind().domain()))
+        .forEach(write -> untried.add(write.site()));
   }
 
   private void add(Grounds grounds) {
@@ -98,6 +116,6 @@ final class Objections {
 
   /** Returns whether the search has tried crashes and redeliveries around an effect. */
   boolean haveTried(Effect effect) {
-    return redelivered.contains(effect.site()) && !unreached.contains(effect.site());
+    return redelivered.contains(effect.site()) && !untried.contains(effect.site());
   }
 }

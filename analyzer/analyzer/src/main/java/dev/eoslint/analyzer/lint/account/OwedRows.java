@@ -8,11 +8,13 @@ import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.EvidentTransaction;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
+import dev.eoslint.analyzer.model.TransactionalIdentity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -135,11 +137,13 @@ record OwedRows(
             .filter(each -> each.basis() == UnattachedSetting.Basis.OUT_OF_VIEW)
             .map(UnattachedSetting::site)
             .collect(Collectors.toSet());
+    Set<Site> ofIdleProducers = idsOfProducersInCode();
     List<CheckedItem> missing = new ArrayList<>();
     for (CheckedItem id : rows) {
       if (id.check() != MainCheck.TRANSACTIONAL_ID
           || id.setAside()
-          || ofServers.contains(id.site())) {
+          || ofServers.contains(id.site())
+          || ofIdleProducers.contains(id.site())) {
         continue;
       }
       Set<ApplicationModule> users = usersOf(id.site());
@@ -152,6 +156,18 @@ record OwedRows(
       }
     }
     return missing.stream();
+  }
+
+  /**
+   * Returns the ids of the plain producers that the code creates. No framework begins a transaction
+   * on those, and a begin in the code has a row even if it was not reached.
+   */
+  private Set<Site> idsOfProducersInCode() {
+    return application().producers().stream()
+        .filter(each -> each.framework() == Framework.KAFKA_CLIENTS && each.creation().isInCode())
+        .flatMap(each -> each.identities().stream())
+        .map(TransactionalIdentity::site)
+        .collect(Collectors.toSet());
   }
 
   /** Returns a row at the place of an id. What has left the id unchecked is its cause too. */

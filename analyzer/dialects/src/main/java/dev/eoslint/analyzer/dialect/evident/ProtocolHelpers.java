@@ -2,10 +2,13 @@ package dev.eoslint.analyzer.dialect.evident;
 
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +44,32 @@ final class ProtocolHelpers {
             .findFirst();
     openers.remove(method);
     closers.remove(method);
-    begin.filter(any -> end.isEmpty()).ifPresent(step -> openers.put(method, step));
+    begin.filter(any -> !endsAfterBegin(method)).ifPresent(step -> openers.put(method, step));
     end.filter(any -> begin.isEmpty()).ifPresent(step -> closers.put(method, step));
+  }
+
+  /**
+   * Returns whether an end follows its first begin. One that comes before it, in no common loop,
+   * ends the transaction of an earlier call.
+   */
+  private boolean endsAfterBegin(MethodSymbol method) {
+    TypeSymbol type = method.owner();
+    Site begin =
+        callsOf(method)
+            .filter(call -> beginBehind(call, type).isPresent())
+            .map(Expression.Call::site)
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+    Site repeated =
+        method
+            .find(Statement.Loop.class)
+            .map(Statement::site)
+            .filter(loop -> loop.contains(begin))
+            .min(Comparator.naturalOrder())
+            .orElse(begin);
+    return callsOf(method)
+        .filter(call -> endBehind(call, type).isPresent() && !isInHandler(call, method))
+        .anyMatch(end -> end.site().compareTo(repeated) >= 0);
   }
 
   /** Adds those that send and begin nothing. Code further out is no longer beside the send. */

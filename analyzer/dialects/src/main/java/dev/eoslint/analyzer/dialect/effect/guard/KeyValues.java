@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.program.Selection.Criterion;
 import dev.eoslint.analyzer.dialect.effect.origin.Origin;
 import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
+import dev.eoslint.analyzer.engine.domain.ScalarType;
 import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.model.Value;
@@ -36,7 +37,16 @@ public final class KeyValues {
   public static boolean mayNotConflict(AbstractValue value, State state) {
     return value.alternatives().stream().anyMatch(AbstractValue.Null.class::isInstance)
         || mayBeRandom(value.asValue())
-        || Computed.operandsOf(List.of(value), state).findAny().isPresent();
+        || isCalculated(value, state);
+  }
+
+  /** Returns whether arithmetic on stored rows flows into a value. Joining texts is none. */
+  private static boolean isCalculated(AbstractValue value, State state) {
+    return value instanceof AbstractValue.Scalar text
+            && text.type() == ScalarType.TEXT
+            && !text.parts().isEmpty()
+        ? text.parts().stream().anyMatch(part -> isCalculated(part, state))
+        : Computed.operandsOf(List.of(value), state).findAny().isPresent();
   }
 
   /** Returns whether some path gives a value a random part, as when a missing id is replaced. */

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
+import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.List;
 import java.util.Optional;
@@ -26,14 +27,15 @@ final class Query {
   }
 
   /**
-   * Returns whether it reads no table, and calls a function that is not built in. That is how a
-   * stored function is run, which may write.
+   * Returns whether it reads no table, and calls a function that is neither built in nor named like
+   * a query. That is how a stored function is run, which may write.
    */
   private static boolean onlyCallsStoredFunction(Tokens tokens) {
     return (!tokens.contains("FROM") || tokens.contains("FROM", "DUAL"))
         && IntStream.range(1, tokens.size())
             .filter(index -> tokens.get(index).isWord() && tokens.isSymbol(index + 1, "("))
             .mapToObj(index -> tokens.get(index).name())
+            .filter(name -> !OperationName.of(name).asks())
             .anyMatch(name -> BUILT_IN.stream().noneMatch(names -> names.matches(name)));
   }
 

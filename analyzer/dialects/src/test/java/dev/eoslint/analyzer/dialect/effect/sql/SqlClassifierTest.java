@@ -25,6 +25,7 @@ class SqlClassifierTest {
         "-- look it up\nselect 1 from dual",
         "/* hint */ SELECT nextval('order_seq')",
         "SELECT now()",
+        "SELECT check_seat_is_free(?)",
         "SELECT LAST_INSERT_ID()",
         "SELECT pg_advisory_xact_lock(hashtext(?))",
         "SELECT EXISTS (SELECT 1 FROM orders WHERE soundex(name) = ?)"
