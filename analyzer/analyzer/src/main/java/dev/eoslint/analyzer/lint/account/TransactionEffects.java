@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -34,17 +35,33 @@ final class TransactionEffects {
             .flatMap(List::stream)
             .map(Effect::site)
             .collect(Collectors.toSet());
-    // A task that a transactional listener starts is in no transaction, but each retry starts it
-    // again.
-    application.flows().stream()
-        .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER && flow.commitsInTransaction())
-        .forEach(flow ->
-            flow.effects().stream()
-                .map(Flow.SideEffect::effect)
-                .filter(effect -> !placed.contains(effect.site()))
-                .forEach(effect -> at.apply(flow.entry()).add(effect)));
+    for (Flow flow : application.flows()) {
+      repeatingAllOf(flow, application)
+          .ifPresent(begin ->
+              flow.effects().stream()
+                  .map(Flow.SideEffect::effect)
+                  .filter(effect -> !placed.contains(effect.site()))
+                  .forEach(effect -> at.apply(begin).add(effect)));
+    }
     byBegin.values().forEach(effects -> effects.removeIf(TransactionEffects::isProvenRead));
     return byBegin;
+  }
+
+  /**
+   * Returns the begin of a transaction whose abort also repeats the effects of a flow that it is
+   * not seen to hold: the tasks that a listener starts, and all of a loop that leaves it open.
+   */
+  private static Optional<Site> repeatingAllOf(Flow flow, KafkaApplication application) {
+    return switch (flow.origin().kind()) {
+      case LISTENER -> Optional.of(flow.entry()).filter(_ -> flow.commitsInTransaction());
+      case LOOP ->
+          application.evidentTransactions().stream()
+              .filter(EvidentTransaction::leftOpen)
+              .map(EvidentTransaction::site)
+              .filter(begin -> flow.reached().stream().anyMatch(code -> code.contains(begin)))
+              .findFirst();
+      case TOPOLOGY, PRODUCER, JOB, CONNECTOR -> Optional.empty();
+    };
   }
 
   static boolean isProvenRead(Effect effect) {
