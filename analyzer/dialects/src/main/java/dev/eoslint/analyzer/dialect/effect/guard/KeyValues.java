@@ -42,11 +42,12 @@ public final class KeyValues {
 
   /** Returns whether arithmetic on stored rows flows into a value. Joining texts is none. */
   private static boolean isCalculated(AbstractValue value, State state) {
-    return value instanceof AbstractValue.Scalar text
-            && text.type() == ScalarType.TEXT
-            && !text.parts().isEmpty()
-        ? text.parts().stream().anyMatch(part -> isCalculated(part, state))
-        : Computed.operandsOf(List.of(value), state).findAny().isPresent();
+    if (value instanceof AbstractValue.Scalar text
+        && text.type() == ScalarType.TEXT
+        && !text.parts().isEmpty()) {
+      return text.parts().stream().anyMatch(part -> isCalculated(part, state));
+    }
+    return Computed.operandsOf(List.of(value), state).findAny().isPresent();
   }
 
   /** Returns whether some path gives a value a random part, as when a missing id is replaced. */
