@@ -1,7 +1,8 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
-import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -35,8 +36,15 @@ final class Query {
         && IntStream.range(1, tokens.size())
             .filter(index -> tokens.get(index).isWord() && tokens.isSymbol(index + 1, "("))
             .mapToObj(index -> tokens.get(index).name())
-            .filter(name -> !OperationName.of(name).asks())
+            .filter(name -> !asks(name))
             .anyMatch(name -> BUILT_IN.stream().noneMatch(names -> names.matches(name)));
+  }
+
+  /** Returns whether a name is like {@code check_seat}, and not like {@code get_or_create_seat}. */
+  private static boolean asks(String function) {
+    List<String> words = Words.of(function);
+    return words.stream().limit(1).anyMatch(Guess.ASKING_VERB::matches)
+        && words.stream().noneMatch(Guess.WORD_BETWEEN_VERBS::matches);
   }
 
   private static Optional<String> innerTable(Tokens tokens) {
