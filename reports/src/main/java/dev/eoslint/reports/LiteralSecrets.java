@@ -20,6 +20,12 @@ import java.util.stream.Stream;
  */
 record LiteralSecrets(String source, List<FreeText> freeText) {
 
+  private static final Pattern CREDENTIAL =
+      Pattern.compile(
+          "passw|passphrase|pwd|secret|token|credential|jaas|user[._-]?info|authorization"
+              + "|(?:api|access|private|keystore|account)[._-]?key|-----BEGIN|://[^\\s/@]*+@",
+          Pattern.CASE_INSENSITIVE);
+
   private static final Pattern NAME = Pattern.compile("[\\w.-]++");
 
   /** Code that handles credentials, though it may not name the argument that holds one. */
@@ -140,10 +146,13 @@ record LiteralSecrets(String source, List<FreeText> freeText) {
     return SecretNames.isSecret(name) || name.toLowerCase(Locale.ROOT).endsWith("authorization");
   }
 
+  /** Returns whether a text has the name of a credential, or an address with one. */
+  static boolean namesCredential(String text) {
+    return CREDENTIAL.matcher(text).find() || hasNameOfSecret(text);
+  }
+
   private static boolean isAboutCredentials(String text) {
-    return SensitiveLines.CREDENTIAL.matcher(text).find()
-        || SECURITY.matcher(text).find()
-        || hasNameOfSecret(text);
+    return namesCredential(text) || SECURITY.matcher(text).find();
   }
 
   private static boolean hasNameOfSecret(String text) {

@@ -1,6 +1,5 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.source.SecretNames;
 import java.util.BitSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,7 +75,6 @@ final class MainSettingWords {
   }
 
   private static boolean namesSecret(String word) {
-    return !KEY.matcher(word).matches()
-        && (SecretNames.isSecret(word) || SensitiveLines.CREDENTIAL.matcher(word).find());
+    return !KEY.matcher(word).matches() && LiteralSecrets.namesCredential(word);
   }
 }

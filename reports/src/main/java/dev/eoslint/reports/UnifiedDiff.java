@@ -5,34 +5,26 @@ import com.github.difflib.patch.AbstractDelta;
 import dev.eoslint.analyzer.fixer.FileChange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The changes of one file as a patch. Context stops before a line that may hold a secret. Where a
- * changed line does, its values are masked, and the patch no longer applies.
+ * The changes of one file as a patch. Context stops before a line that is not known to be public.
+ * Other data on a changed line is masked, and the patch then no longer applies.
  */
 public final class UnifiedDiff {
 
   private static final int CONTEXT = 3;
 
-  /** Only a line feed ends a line for {@code patch} and Git. */
-  private static final Pattern LINE = Pattern.compile("[^\n]*\n|[^\n]+");
-
   private final String path;
-  private final SensitiveLines before;
-  private final SensitiveLines after;
+  private final PublicLines before;
+  private final PublicLines after;
 
   /** Creates the diff of a change. */
   public UnifiedDiff(FileChange change) {
     this.path = change.path();
-    this.before = new SensitiveLines(lines(change.before()));
-    this.after = new SensitiveLines(lines(change.after()));
-  }
-
-  private static List<String> lines(String text) {
-    return LINE.matcher(text).results().map(MatchResult::group).toList();
+    boolean isCode = path.endsWith(".java");
+    this.before = new PublicLines(change.before(), isCode);
+    this.after = new PublicLines(change.after(), isCode);
   }
 
   /** Returns the patch, with the paths that {@code git apply} takes in the root. */
@@ -56,7 +48,7 @@ public final class UnifiedDiff {
   private boolean joins(AbstractDelta<String> earlier, AbstractDelta<String> later) {
     int gap = later.getSource().getPosition() - end(earlier);
     return gap <= 2 * CONTEXT
-        && IntStream.range(end(earlier), end(earlier) + gap).noneMatch(before::isSensitive);
+        && IntStream.range(end(earlier), end(earlier) + gap).allMatch(before::isPublic);
   }
 
   private void appendHunk(List<AbstractDelta<String>> deltas, StringBuilder text) {
@@ -88,15 +80,14 @@ public final class UnifiedDiff {
     return (int)
         IntStream.iterate(start, line -> line + step)
             .limit(CONTEXT)
-            .takeWhile(
-                line -> line >= 0 && line < before.lines().size() && !before.isSensitive(line))
+            .takeWhile(line -> line >= 0 && line < before.lines().size() && before.isPublic(line))
             .count();
   }
 
-  private static void appendLines(
-      char sign, SensitiveLines file, int from, int to, StringBuilder text) {
+  private void appendLines(char sign, PublicLines file, int from, int to, StringBuilder text) {
     for (int index = from; index < to; index++) {
-      String line = file.shown(index);
+      String line =
+          sign == ' ' ? file.lines().get(index) : file.changed(index, sign == '-' ? after : before);
       text.append(sign)
           .append(line)
           .append(line.endsWith("\n") ? "" : "\n\\ No newline at end of file\n");
