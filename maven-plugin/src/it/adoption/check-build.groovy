@@ -58,7 +58,7 @@ assert legacy.exitCode == 1
 assert legacy.rules == ['hardcoded-transactional-id', 'transactional-topic-read-uncommitted']
 
 // Both write the same baseline, which makes it green.
-assert eoslint(['baseline']).exitCode == 0
+assert eoslint(['baseline', '--fail-on=info']).exitCode == 0
 assert baseline.text == baselineOfMaven
 git 'add', 'pom.xml', 'k8s', 'src', baseline.name
 git 'commit', '-qm', 'Adopt eoslint'

@@ -25,9 +25,9 @@ final class BaselineCommand implements Command {
           "baseline",
           "[OPTIONS] [PATH...]",
           List.of(
-              "Accepts the current findings, so that 'check' reports only new ones.",
+              "Accepts the findings that fail 'check', so that only new ones do.",
               "Writes '.eoslint-baseline.jsonl' in the root; commit that file. Entries outside the"
-                  + " PATHs, and those of rules that do not run, are kept."),
+                  + " PATHs, and those of rules that do not run, are kept. To accept other findings, name their rule with --select."),
           List.of(
               new Usage.OptionSection(
                   "Options",
@@ -37,7 +37,7 @@ final class BaselineCommand implements Command {
                       Usage.HELP,
                       PRUNE,
                       RunDetails.VERBOSE)),
-              SettingsOptions.ANALYSIS_SECTION));
+              SettingsOptions.BASELINE_SECTION));
 
   private final Supplier<Linter> linter;
   private final Surroundings surroundings;

@@ -41,7 +41,7 @@ final class FixCommand implements Command {
           "[OPTIONS] [PATH...]",
           List.of(
               "Applies the safe automatic fixes, and reports the findings that remain.",
-              "Only files in the PATHs are changed. The exit code is that of 'check' on the fixed files, or 3 if a file could not be written. With --diff it is 1 if there are changes, else 0."),
+              "It fixes what fails 'check', and the rules that --select names. Only files in the PATHs are changed. The exit code is that of 'check' on the fixed files, or 3 if a file could not be written. With --diff it is 1 if there are changes, else 0."),
           List.of(
               new Usage.OptionSection(
                   "Options",

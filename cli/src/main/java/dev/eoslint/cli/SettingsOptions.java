@@ -116,6 +116,10 @@ final class SettingsOptions {
   static final Usage.Section ANALYSIS_SECTION =
       sectionWithout(FAIL_ON, FAIL_ON_GAPS, FAIL_ON_STALE_BASELINE);
 
+  /** Those that decide which findings fail a check, and so which the baseline accepts. */
+  static final Usage.Section BASELINE_SECTION =
+      sectionWithout(FAIL_ON_GAPS, FAIL_ON_STALE_BASELINE);
+
   /** Those of a command that shows verdicts, which need the whole analysis. */
   static final Usage.Section VERDICT_SECTION =
       sectionWithout(

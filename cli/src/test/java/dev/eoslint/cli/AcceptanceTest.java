@@ -151,7 +151,7 @@ final class AcceptanceTest {
         FILE,
         "void on(String sack) {",
         "void on(String sack) { kafka.send(\"flour\", sack).join();");
-    project.run("baseline");
+    project.run("baseline", "--fail-on=info");
     assertThat(project.read(BASELINE)).containsPattern(RULE + ".*\"severity\": \"info\"");
     project.write(CONFIG, project.read(CONFIG) + PREFIX);
 
@@ -178,7 +178,7 @@ final class AcceptanceTest {
     accept(Way.BASELINE, POST + UNKNOWN);
     String usual = project.read(BASELINE);
     project.write(".eoslint.yml", "strict: true");
-    project.run("baseline");
+    project.run("baseline", "--fail-on=info");
 
     assertThat(project.read(BASELINE)).isEqualTo(usual).contains("\"strict\": \"warning\"");
   }
@@ -202,7 +202,7 @@ final class AcceptanceTest {
 
     project.run("baseline", "--prune");
     assertThat(project.run().err()).contains("has become more severe");
-    assertThat(project.run("baseline").err()).contains("(1 added, 1 removed)");
+    assertThat(project.run("baseline", "--fail-on=info").err()).contains("(1 added, 1 removed)");
     assertThat(findings(Way.BASELINE)).isEmpty();
   }
 
@@ -259,14 +259,14 @@ final class AcceptanceTest {
         }
         """);
 
-    assertThat(project.run("baseline").err())
+    assertThat(project.run("baseline", "--fail-on=info").err())
         .contains("Hopper.kt", "not checked", "0 removed", "unread code were not added");
   }
 
   private void accept(Way way, String statements) throws IOException, InterruptedException {
     work(statements);
     if (way != Way.MERGE_BASE) {
-      project.run("baseline");
+      project.run("baseline", "--fail-on=info");
     }
     if (way == Way.OLD_BASELINE_AND_MERGE_BASE) {
       project.write(BASELINE, project.read(BASELINE).replaceAll(", \"accepts\": \\{.*?}", ""));

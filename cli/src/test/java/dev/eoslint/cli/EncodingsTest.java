@@ -160,7 +160,7 @@ final class EncodingsTest {
 
   @Test
   void baselineWithInvalidBytesOpensButIsNotRewritten() throws IOException {
-    project.run("baseline");
+    project.run("baseline", "--fail-on=info");
     List<String> lines = project.read(BASELINE).lines().toList();
     String stale = lines.get(lines.size() - 1).replace("orders/", "größe/");
     Files.writeString(path(BASELINE), project.read(BASELINE) + stale + "\n", ISO_8859_1);

@@ -110,7 +110,7 @@ final class RequestedWorkTest {
 
   @Test
   void entryThatWasNotJudgedIsNeitherStaleNorPruned() throws IOException {
-    project.run("baseline");
+    project.run("baseline", "--fail-on=info");
     project.write(RELAY, "class Relay {}");
 
     assertThat(project.run(WARNINGS).err()).containsOnlyOnce("Stale").doesNotContain(SWALLOWED);

@@ -55,7 +55,7 @@ final class SavedFilesTest {
     assertThat(project.run().exitCode()).isZero();
     assertThat(project.run("-v").err()).contains("3.6.2 in stock");
 
-    assertThat(project.run("baseline").exitCode()).isZero();
+    assertThat(project.run("baseline", "--fail-on=info").exitCode()).isZero();
     Files.move(project.root().resolve(BASELINE), project.root().resolve(".eoslint-baseline.JSONL"));
     assertThat(project.findings()).isEmpty();
   }

@@ -162,7 +162,7 @@ final class ServiceFolderTest {
   @Test
   void settingsAboveNamePipelinesFromTheRoot() throws IOException {
     project.write("orders/src/main/java/Sender.java", SENDER);
-    assertThat(project.run("baseline", "orders").exitCode()).isZero();
+    assertThat(project.run("baseline", "--fail-on=info", "orders").exitCode()).isZero();
     project.write(".eoslint.yml", "guarantees: {'orders:Sender.main': exactly-once}");
 
     assertThat(project.findings("orders"))

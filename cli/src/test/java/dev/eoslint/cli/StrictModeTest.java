@@ -86,10 +86,12 @@ final class StrictModeTest {
   }
 
   @Test
-  void baselineSaysThatItAcceptsWhatAStrictRunWouldFailOn() {
-    assertThat(project.run("baseline").err()).contains("stay accepted in strict mode");
+  void baselineAcceptsWhatAStrictRunFailsOnOnlyIfItIsStrict() {
+    assertThat(project.run("baseline").err()).contains("2 findings do not fail the build");
+    assertThat(project.run("--strict").exitCode()).isOne();
+    assertThat(project.run("baseline", "--strict").err()).contains("(1 added, 0 removed)");
     assertThat(project.run("--strict").exitCode()).isZero();
-    assertThat(project.run("baseline", "--prune").err()).doesNotContain("strict mode");
+    assertThat(project.run("baseline", "--prune").err()).doesNotContain("not added");
   }
 
   @Test

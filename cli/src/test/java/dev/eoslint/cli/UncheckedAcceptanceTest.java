@@ -198,7 +198,7 @@ final class UncheckedAcceptanceTest {
 
   private void accept(String file, String content) throws Exception {
     project.write(file, content);
-    project.run("baseline");
+    project.run("baseline", "--fail-on=info");
     assertThat(project.read(BASELINE)).contains(file + "\", \"rule\": \"not-checked\"");
     project.git("init", "-q");
     project.commit();

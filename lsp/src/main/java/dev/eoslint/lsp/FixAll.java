@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Applies the safe fixes of the findings in one file, unless they change another file. Editors do
- * this on save, where such a change would go unnoticed.
+ * Applies the safe fixes of the failing findings in one file, unless they change another file.
+ * Editors do this on save, where any other change would go unnoticed.
  */
 final class FixAll {
 
@@ -64,7 +64,7 @@ final class FixAll {
   private static List<Fix> fixesOf(String file, LintResult result) {
     return result.findings().stream()
         .filter(finding -> finding.site().file().equals(file))
-        .flatMap(finding -> result.fixes().of(finding).stream())
+        .flatMap(finding -> result.fixes().askedFor(finding).stream())
         .filter(fix -> includes(fix, file))
         .toList();
   }

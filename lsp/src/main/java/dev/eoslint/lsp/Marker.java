@@ -22,7 +22,12 @@ record Marker(Path file, Diagnostic diagnostic, Optional<Origin> origin) {
     }
 
     boolean isInFixAll() {
-      return fix().filter(fix -> FixAll.includes(fix, finding.site().file())).isPresent();
+      return analysis
+          .result()
+          .fixes()
+          .askedFor(finding)
+          .filter(fix -> FixAll.includes(fix, finding.site().file()))
+          .isPresent();
     }
   }
 

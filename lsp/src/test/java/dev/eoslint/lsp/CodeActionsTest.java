@@ -82,6 +82,17 @@ final class CodeActionsTest extends EditorTestBase {
   }
 
   @Test
+  void fixAllLeavesAnInfoToItsQuickFix() throws IOException {
+    Files.writeString(
+        project.root().resolve(".eoslint.yml"), "rules: {auto-commit-in-transactional-loop: info}");
+    editor.open(project.consumer());
+    editor.settled();
+
+    assertThat(fixAll(project.consumer())).isEmpty();
+    assertThat(action(project.consumer(), "true", "Set enable.auto.commit").getEdit()).isNotNull();
+  }
+
+  @Test
   void labelsAnUnsafeFixAndLeavesItOutOfFixAll() {
     editor.open(project.relay(), RELAY.replace(INSTANCE_ID, "\"relay\""));
     editor.settled();

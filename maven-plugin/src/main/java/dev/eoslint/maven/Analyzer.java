@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.fixer.Fixer;
 import dev.eoslint.analyzer.fixer.InboxOutcome;
 import dev.eoslint.analyzer.fixer.InboxWriter;
 import dev.eoslint.analyzer.lint.ConfigurationOption;
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
@@ -116,25 +117,33 @@ final class Analyzer {
   }
 
   /** Updates the baseline entries of the modules that are built. */
-  BaselineUpdate updateBaseline(AnalysisOptions options, boolean pruneOnly)
+  BaselineUpdate updateBaseline(
+      AnalysisOptions options, Optional<FailingLevel> failOn, boolean pruneOnly)
       throws MojoExecutionException {
     return run(
-        request(options),
+        request(options, failOn),
         each -> pruneOnly ? checker(each).pruneBaseline() : checker(each).acceptFindings(),
         BaselineUpdate::result);
   }
 
   /** Fixes the files of the modules that are built; a preview writes nothing. */
-  FixOutcome fix(AnalysisOptions options, boolean unsafe, boolean preview)
+  FixOutcome fix(
+      AnalysisOptions options, Optional<FailingLevel> failOn, boolean unsafe, boolean preview)
       throws MojoExecutionException {
     Fixer.Options fixes = new Fixer.Options(unsafe, options.comparison().baseline(), this::isBuilt);
     return run(
-        request(options),
+        request(options, failOn),
         request -> {
           Fixer fixer = new Fixer(linter, request, fixes);
           return preview ? fixer.preview(Progress.NONE) : fixer.fix(Progress.NONE);
         },
         FixOutcome::remaining);
+  }
+
+  private LintRequest request(AnalysisOptions options, Optional<FailingLevel> failOn)
+      throws MojoExecutionException {
+    LintRequest request = request(options);
+    return failOn.map(request.settings()::withFailOn).map(request::withSettings).orElse(request);
   }
 
   /** Writes the inbox classes for the modules that are built, and the migration if one is named. */

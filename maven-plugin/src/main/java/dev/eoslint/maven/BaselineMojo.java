@@ -13,12 +13,12 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.ProjectDependenciesResolver;
 
 /**
- * Accepts the current findings, so that <code>check</code> reports only new ones. Writes <code>
+ * Accepts the findings that fail <code>check</code>, so that only new ones do. Writes <code>
  * .eoslint-baseline.jsonl</code> in the root of the project; commit that file. The entries of
  * modules that are skipped or not built, and of rules that do not run, are kept.
  */
 @Mojo(name = "baseline", aggregator = true, threadSafe = true)
-public final class BaselineMojo extends AnalysisMojo {
+public final class BaselineMojo extends ActionMojo {
 
   private final Build build;
 
@@ -39,7 +39,8 @@ public final class BaselineMojo extends AnalysisMojo {
 
   @Override
   public void execute() throws MojoExecutionException {
-    BaselineUpdate update = Analyzer.of(build).updateBaseline(options(Comparison.BASELINE), prune);
+    BaselineUpdate update =
+        Analyzer.of(build).updateBaseline(options(Comparison.BASELINE), failOn(), prune);
     ProblemLog problems = new ProblemLog(getLog());
     MavenConsoleLines lines = new MavenConsoleLines(update.result());
     update.result().failures().forEach(failure -> problems.warn(lines.of(failure)));

@@ -15,11 +15,11 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.ProjectDependenciesResolver;
 
 /**
- * Applies the safe automatic fixes to the files of the modules that are built. It fails only if a
- * file could not be written; <code>check</code> reports the findings that remain.
+ * Applies the safe automatic fixes of what fails the build, in the modules that are built. It fails
+ * only if a file could not be written; <code>check</code> reports the findings that remain.
  */
 @Mojo(name = "fix", aggregator = true, threadSafe = true)
-public final class FixMojo extends AnalysisMojo {
+public final class FixMojo extends ActionMojo {
 
   private final Build build;
 
@@ -57,7 +57,7 @@ public final class FixMojo extends AnalysisMojo {
   @Override
   public void execute() throws MojoExecutionException {
     AnalysisOptions options = options(new Comparison(!noBaseline, Optional.empty()));
-    FixOutcome outcome = Analyzer.of(build).fix(options, unsafe, diff);
+    FixOutcome outcome = Analyzer.of(build).fix(options, failOn(), unsafe, diff);
     if (diff) {
       outcome.changes().stream()
           .flatMap(change -> new UnifiedDiff(change).text().lines())

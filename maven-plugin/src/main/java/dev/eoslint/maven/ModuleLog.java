@@ -208,7 +208,7 @@ final class ModuleLog {
     advise(lines.summary(Optional.of(elapsed), failOn));
     List<String> next =
         Stream.concat(
-                lines.fixable().stream(),
+                lines.fixable(failOn).stream(),
                 report.map(file -> Printable.lines("Report: " + file)).stream())
             .toList();
     if (!build.findings().isEmpty() && !next.isEmpty()) {

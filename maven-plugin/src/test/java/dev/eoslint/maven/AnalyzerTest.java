@@ -253,16 +253,20 @@ final class AnalyzerTest {
   void partialBuildLeavesTheBaselineOfOtherModulesAlone() throws Exception {
     write("billing/pom.xml", "<project/>");
     AnalysisOptions options = options(Optional.empty(), RuleSelection.NONE);
-    assertThat(analyzer("billing").updateBaseline(options, false).added()).isZero();
-    assertThat(analyzer("pricing").updateBaseline(options, false).added()).isOne();
+    assertThat(analyzer("billing").updateBaseline(options, Optional.empty(), false).added())
+        .isZero();
+    assertThat(analyzer("pricing").updateBaseline(options, Optional.empty(), false).added())
+        .isOne();
 
     write("pricing/src/main/java/Writer.java", "class Writer {}");
 
     assertThat(
             analyzer("billing").analyze(options, Progress.NONE).reported().known().staleEntries())
         .isEmpty();
-    assertThat(analyzer("billing").updateBaseline(options, true).removed()).isZero();
-    assertThat(analyzer("pricing").updateBaseline(options, true).removed()).isOne();
+    assertThat(analyzer("billing").updateBaseline(options, Optional.empty(), true).removed())
+        .isZero();
+    assertThat(analyzer("pricing").updateBaseline(options, Optional.empty(), true).removed())
+        .isOne();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.fix.Fix;
+import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.fixer.FixOutcome;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Finding;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Tells people what fixing did, line by line. */
 public final class FixLines {
@@ -48,7 +50,7 @@ public final class FixLines {
     for (Finding finding : remaining.findings()) {
       remaining
           .fixes()
-          .of(finding)
+          .askedFor(finding)
           .flatMap(Fix::risk)
           .ifPresent(risk -> reasons.put(finding, "The fix is unsafe. " + risk));
       remaining.fixes().faultOf(finding).ifPresent(fault -> reasons.put(finding, fault.message()));
@@ -73,6 +75,24 @@ public final class FixLines {
 
   /** Returns the closing line. */
   public String summary() {
+    return counts() + notAskedFor();
+  }
+
+  private String notAskedFor() {
+    Fixes fixes = outcome.remaining().fixes();
+    String rules =
+        outcome.remaining().findings().stream()
+            .filter(finding -> fixes.askedFor(finding).isEmpty() && fixes.of(finding).isPresent())
+            .map(Finding::rule)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return rules.isEmpty()
+        ? ""
+        : " To fix what does not fail the build, select its rule: %s.".formatted(rules);
+  }
+
+  private String counts() {
     if (outcome.fixed().isEmpty()) {
       return written ? "Fixed nothing." : "Would fix nothing.";
     }

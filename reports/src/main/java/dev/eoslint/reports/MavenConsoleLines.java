@@ -219,8 +219,9 @@ public final class MavenConsoleLines {
   }
 
   /** Returns the line that counts the fixable findings; empty if there are none. */
-  public Optional<String> fixable() {
-    return SummaryLine.ofFixes(result, Commands.MAVEN);
+  public Optional<String> fixable(FailingLevel failOn) {
+    return SummaryLine.ofFixes(
+        result.withFixes(result.fixes().from(failOn.lowestToActOn())), Commands.MAVEN);
   }
 
   /** Returns the absolute path of a place's file; empty for a place in a jar. */

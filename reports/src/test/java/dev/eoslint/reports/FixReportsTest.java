@@ -3,6 +3,7 @@ package dev.eoslint.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -109,7 +110,7 @@ final class FixReportsTest {
 
   @Test
   void mavenNamesItsOwnGoal() {
-    assertThat(new MavenConsoleLines(result).fixable())
+    assertThat(new MavenConsoleLines(result).fixable(FailingLevel.WARNING))
         .contains("1 finding fixable with 'mvn eoslint:fix -Deoslint.fix.unsafe'.");
   }
 }

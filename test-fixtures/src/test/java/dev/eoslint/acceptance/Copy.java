@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -51,7 +52,11 @@ final class Copy {
     }
     checker =
         new Checker(
-            LINTER, new LintRequest(root, List.of(root), LintSettings.defaults().withStrict(true)));
+            LINTER,
+            new LintRequest(
+                root,
+                List.of(root),
+                LintSettings.defaults().withStrict(true).withFailOn(FailingLevel.INFO)));
     original = checker.run(Comparison.BASELINE);
     for (Finding finding : original.unfolded()) {
       original

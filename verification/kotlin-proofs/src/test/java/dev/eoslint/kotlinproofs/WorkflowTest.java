@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.eoslint.analyzer.check.CheckException;
 import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSession;
@@ -138,7 +139,10 @@ final class WorkflowTest {
   @Test
   void aBaselineOutlastsMovedLinesAndARunWithoutClasses() throws IOException, CheckException {
     service.compile();
-    Checker checker = new Checker(Service.LINTER, service.request());
+    var request = service.request();
+    Checker checker =
+        new Checker(
+            Service.LINTER, request.withSettings(request.settings().withFailOn(FailingLevel.INFO)));
     assertThat(checker.acceptFindings().added()).isOne();
 
     service.write(FILE, ORDERS.replace("@Component", "// Bills and ships.\n@Component"));

@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.check;
 
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.nio.file.Path;
@@ -17,9 +16,11 @@ import java.util.stream.Collectors;
  * @param entries how many entries it has now
  * @param added how many findings were accepted
  * @param removed how many stale entries were dropped
+ * @param leftOpen how many findings were not accepted, since they do not fail the build
  * @param result the analysis; if it is incomplete or lacks Kotlin classes, no entry was dropped
  */
-public record BaselineUpdate(Path file, int entries, int added, int removed, LintResult result) {
+public record BaselineUpdate(
+    Path file, int entries, int added, int removed, int leftOpen, LintResult result) {
 
   /**
    * Returns a line for each piece of code that was not read, apart from the failures of the result.
@@ -41,15 +42,16 @@ public record BaselineUpdate(Path file, int entries, int added, int removed, Lin
             entries == 1 ? "entry" : "entries",
             added,
             removed,
-            infos(),
+            leftOpenNote(),
             shortfall());
   }
 
-  /** Someone who turns on strict mode later would expect the build to fail on them. */
-  private String infos() {
-    return added > 0 && result.findings().stream().anyMatch(Finding::lowered)
-        ? " Infos are accepted too, and stay accepted in strict mode."
-        : "";
+  private String leftOpenNote() {
+    return switch (leftOpen) {
+      case 0 -> "";
+      case 1 -> " 1 finding does not fail the build, and was not added.";
+      default -> " %s findings do not fail the build, and were not added.".formatted(leftOpen);
+    };
   }
 
   private String shortfall() {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.baseline.BaselineException;
 import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.FindingKey;
+import dev.eoslint.analyzer.fix.ActionScope;
 import dev.eoslint.analyzer.git.MergeBase;
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintRequest;
@@ -107,7 +108,7 @@ public final class Checker {
       requireConfiguration(result);
       return result
           .withMinimumSeverity(request.settings().minimumSeverity())
-          .fixingOnly(this::isReported);
+          .withFixes(result.fixes().within(this::isReported, request.settings().actionScope()));
     } catch (BaselineException | GitException unusable) {
       throw new CheckException(unusable);
     } catch (IOException failure) {
@@ -119,7 +120,7 @@ public final class Checker {
     }
   }
 
-  /** Adds the current findings to the baseline and drops its stale entries. */
+  /** Adds the findings in the {@link ActionScope} to the baseline, and drops its stale entries. */
   public BaselineUpdate acceptFindings() throws CheckException {
     return updateBaseline(/* accept= */ true);
   }
@@ -213,9 +214,10 @@ public final class Checker {
       requireConfiguration(result);
       CurrentFindings keys = keysOf(result);
       BaselineMatch match = match(entries, keys, result);
-      Predicate<Finding> toAdd = accept ? shownIn(result) : finding -> false;
+      ActionScope scope = request.settings().actionScope();
+      Predicate<Finding> toAdd = shownIn(result).and(finding -> accept && scope.includes(finding));
       List<FindingKey> added = match.newEntries(toAdd);
-      List<FindingKey> kept = match.remainingEntries(shownIn(result), toAdd);
+      List<FindingKey> kept = match.remainingEntries(accept ? toAdd : shownIn(result), toAdd);
       List<FindingKey> updated = Stream.concat(kept.stream(), added.stream()).toList();
       baseline.write(updated);
       return new BaselineUpdate(
@@ -223,6 +225,7 @@ public final class Checker {
           updated.size(),
           added.size(),
           entries.size() - kept.size(),
+          accept ? match.newEntries(shownIn(result)).size() - added.size() : 0,
           result.withMinimumSeverity(request.settings().minimumSeverity()));
     } catch (BaselineException unusable) {
       throw new CheckException(unusable);

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.source.Notice;
@@ -35,6 +36,7 @@ public final class Fixes {
   private final Map<Place, List<FixIntent>> intents;
   private final Function<List<FixIntent>, Optional<Fix>> writer;
   private final Predicate<String> editable;
+  private final ActionScope scope;
   private final Map<List<Place>, Optional<Fix>> known;
   private final Map<Place, Notice> faults;
 
@@ -43,14 +45,16 @@ public final class Fixes {
     this.intents = intents;
     this.writer = writer;
     this.editable = file -> true;
+    this.scope = ActionScope.ALL;
     this.known = new HashMap<>();
     this.faults = new HashMap<>();
   }
 
-  private Fixes(Fixes all, Predicate<String> editable) {
+  private Fixes(Fixes all, Predicate<String> editable, ActionScope scope) {
     this.intents = all.intents;
     this.writer = all.writer;
     this.editable = editable;
+    this.scope = scope;
     this.known = all.known;
     this.faults = all.faults;
   }
@@ -95,8 +99,18 @@ public final class Fixes {
   }
 
   /** Returns these fixes for a command that may change only some files, given by their paths. */
-  public Fixes within(Predicate<String> files) {
-    return new Fixes(this, files);
+  public Fixes within(Predicate<String> files, ActionScope findings) {
+    return new Fixes(this, files, findings);
+  }
+
+  /** Returns these fixes for a build that fails from another severity on. */
+  public Fixes from(Severity lowest) {
+    return within(editable, new ActionScope(lowest, scope.selectedRules()));
+  }
+
+  /** Returns the fix of a finding that the command is asked to fix. */
+  public Optional<Fix> askedFor(Finding finding) {
+    return scope.includes(finding) ? of(finding) : Optional.empty();
   }
 
   /**
@@ -104,7 +118,7 @@ public final class Fixes {
    * chooses by it, so that what is called fixable gets fixed.
    */
   public Optional<Fix> applicableTo(Finding finding) {
-    return of(finding).filter(fix -> fileOutOfReach(fix).isEmpty());
+    return askedFor(finding).filter(fix -> fileOutOfReach(fix).isEmpty());
   }
 
   /** Returns a file that a fix changes and the command may not. */

@@ -104,7 +104,7 @@ final class FixRun {
 
   private Optional<Fix> wanted(Finding finding) {
     return result.owners().isSelected(finding, this::isSelected)
-        ? result.fixes().of(finding).filter(fix -> fix.isSafe() || options.unsafe())
+        ? result.fixes().askedFor(finding).filter(fix -> fix.isSafe() || options.unsafe())
         : Optional.empty();
   }
 

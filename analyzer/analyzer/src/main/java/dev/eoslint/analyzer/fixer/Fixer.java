@@ -7,7 +7,7 @@ import dev.eoslint.analyzer.source.Progress;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 
-/** Fixes the findings that a check of the same request reports. */
+/** Fixes the findings that fail a check of the same request, and those of selected rules. */
 public record Fixer(Linter linter, LintRequest request, Options options) {
 
   /**

@@ -45,6 +45,14 @@ public enum FailingLevel {
     return lowest.filter(severity::isAtLeast).isPresent();
   }
 
+  /**
+   * Returns the lowest severity that is fixed or accepted unasked. A project in which nothing fails
+   * yet prepares for the default level.
+   */
+  public Severity lowestToActOn() {
+    return lowest.orElse(Severity.WARNING);
+  }
+
   /** Returns whether {@code result} has an open finding that fails the run. */
   public boolean isReachedBy(LintResult result) {
     return lowest.isPresent() && result.hasFindingsAtLeast(lowest.get());

@@ -136,8 +136,8 @@ public record LintResult(
     return withNotices(findings.stream().flatMap(each -> fixes.faultOf(each).stream()).toList());
   }
 
-  /** Returns this result for a command that may fix only some files, given by their paths. */
-  public LintResult fixingOnly(Predicate<String> files) {
+  /** Returns this result with its fixes narrowed to what a command applies. */
+  public LintResult withFixes(Fixes narrowed) {
     return new LintResult(
         root,
         findings,
@@ -150,7 +150,7 @@ public record LintResult(
         docsUrl,
         known,
         guarantees,
-        fixes.within(files),
+        narrowed,
         mistakes,
         owners);
   }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
+import dev.eoslint.analyzer.fix.ActionScope;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * What a user can choose about a run.
@@ -42,6 +44,7 @@ import java.util.function.Consumer;
  * @param minimumSeverity findings of a lower severity are neither looked for nor reported
  * @param selective whether the rules were chosen for this run alone, so that pipelines which none
  *     of them needs may stay without a verdict
+ * @param selectedRules the rules that this run selects by their own names, not through a group
  * @param failOnUnchecked whether what a main check could not decide is an error
  * @param failOnStaleBaseline whether a baseline that needs pruning makes the run fail
  */
@@ -63,6 +66,7 @@ public record LintSettings(
     boolean strict,
     Severity minimumSeverity,
     boolean selective,
+    Set<String> selectedRules,
     boolean failOnUnchecked,
     boolean failOnStaleBaseline) {
 
@@ -73,6 +77,7 @@ public record LintSettings(
     clients = List.copyOf(clients);
     overrides = List.copyOf(overrides);
     guarantees = List.copyOf(guarantees);
+    selectedRules = Set.copyOf(selectedRules);
   }
 
   /** Returns the settings of a project that says nothing. */
@@ -95,6 +100,7 @@ public record LintSettings(
         false,
         Severity.INFO,
         false,
+        Set.of(),
         false,
         false);
   }
@@ -198,7 +204,8 @@ public record LintSettings(
     }
     // Selecting the main checks must not undo failOnUnchecked.
     kept.add(MainCheckAccount.RULE);
-    LintSettings selected = this;
+    Set<String> byName = names.stream().filter(catalogue::contains).collect(Collectors.toSet());
+    LintSettings selected = with(copy -> copy.selectedRules = byName);
     for (String name : catalogue.names()) {
       if (turnedOn.contains(name)) {
         selected = selected.withRuleOn(name);
@@ -241,6 +248,11 @@ public record LintSettings(
     return with(copy -> copy.libraries = others);
   }
 
+  /** Returns the findings that {@code fix} and {@code baseline} act on. */
+  public ActionScope actionScope() {
+    return new ActionScope(failOn.lowestToActOn(), selectedRules);
+  }
+
   /** Returns the severity that is chosen for a rule in a file, given relative to the root. */
   public Optional<Severity> severityIn(String rule, String file) {
     return ruleIn(rule, file).flatMap(RuleSetting::severity);
@@ -281,6 +293,7 @@ public record LintSettings(
         copy.strict,
         copy.minimumSeverity,
         copy.selective,
+        copy.selectedRules,
         copy.failOnUnchecked,
         copy.failOnStaleBaseline);
   }
@@ -301,6 +314,7 @@ public record LintSettings(
     LibrarySettings libraries = libraries();
     boolean strict = strict();
     boolean selective = selective();
+    Set<String> selectedRules = selectedRules();
     boolean failOnUnchecked = failOnUnchecked();
     boolean failOnStaleBaseline = failOnStaleBaseline();
     Severity minimumSeverity = minimumSeverity();

@@ -118,6 +118,7 @@ final class SettingsFileTest {
                 false,
                 Severity.INFO,
                 false,
+                Set.of(),
                 false,
                 false));
   }
