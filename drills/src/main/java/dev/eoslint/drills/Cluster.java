@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -17,6 +19,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -105,17 +108,38 @@ final class Cluster implements AutoCloseable {
     Map<String, Object> config = new HashMap<>(settings);
     config.putIfAbsent("key.deserializer", StringDeserializer.class);
     config.putIfAbsent("value.deserializer", StringDeserializer.class);
+    List<ConsumerRecord<Object, Object>> records = new ArrayList<>();
+    consume(topic, starts, config, records::add);
+    records.sort(Comparator.comparingInt(ConsumerRecord::partition));
+    return List.copyOf(records);
+  }
+
+  /** Counts what {@link #read} would return, in any format. A missing start is the beginning. */
+  int count(String topic, Map<TopicPartition, Long> starts) throws Exception {
+    Map<String, Object> config = new HashMap<>(settings);
+    config.put("key.deserializer", ByteArrayDeserializer.class);
+    config.put("value.deserializer", ByteArrayDeserializer.class);
+    AtomicInteger count = new AtomicInteger();
+    consume(topic, starts, config, _ -> count.incrementAndGet());
+    return count.get();
+  }
+
+  private void consume(
+      String topic,
+      Map<TopicPartition, Long> starts,
+      Map<String, Object> config,
+      Consumer<ConsumerRecord<Object, Object>> reader)
+      throws Exception {
     config.put("isolation.level", "read_committed");
     config.put("auto.offset.reset", "earliest");
     config.put("fetch.max.wait.ms", (int) Waiter.POLL_INTERVAL.toMillis());
     Map<TopicPartition, Long> ends = endOffsets(topic);
-    List<ConsumerRecord<Object, Object>> records = new ArrayList<>();
     try (KafkaConsumer<Object, Object> consumer = new KafkaConsumer<>(config)) {
       consumer.assign(ends.keySet());
       starts.forEach(consumer::seek);
       waiter.until(
           () -> {
-            consumer.poll(Waiter.POLL_INTERVAL).forEach(records::add);
+            consumer.poll(Waiter.POLL_INTERVAL).forEach(reader);
             return ends.entrySet().stream()
                 .allMatch(
                     end -> consumer.position(end.getKey(), waiter.timeout()) >= end.getValue());
@@ -123,8 +147,6 @@ final class Cluster implements AutoCloseable {
           Reason.NEVER_CAUGHT_UP,
           () -> "a transaction on '%s' is still open.".formatted(topic));
     }
-    records.sort(Comparator.comparingInt(ConsumerRecord::partition));
-    return List.copyOf(records);
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.drills.InconclusiveDrillError.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A drill returns once its fault has fired and the application has caught up and stopped.
- * Otherwise it throws an {@link InconclusiveDrillError}. It first moves the group to the end of the
- * topic, so drills that run in parallel need groups and topics of their own.
+ * Otherwise it throws an {@link InconclusiveDrillError}. It moves the offsets of the group, so
+ * drills that run in parallel need groups and topics of their own.
  */
 @Api
 public final class Drill {
@@ -55,6 +56,8 @@ public final class Drill {
   private Callable<Boolean> finished = () -> true;
   private Duration timeout = Duration.ofSeconds(60);
   private int outageAttempts = 11;
+  private final Set<Caveat> accepted = EnumSet.noneOf(Caveat.class);
+  private boolean skipsUnread;
   private boolean remoteAllowed;
 
   private Drill(String servers) {
@@ -130,7 +133,7 @@ public final class Drill {
   /**
    * Says how to stop and start the consumers of a running application, as in a
    * {@code @SpringBootTest}. They run again after the drill. Its objects live on, so state in
-   * memory survives each restart; see {@link DrillResult#caveats}.
+   * memory survives each restart; see {@link Caveat#MEMORY_SURVIVES_RESTART}.
    */
   @Api
   @CanIgnoreReturnValue
@@ -176,6 +179,27 @@ public final class Drill {
   public Drill outageAttempts(int attempts) {
     requireArgument(attempts > 0, "The number of attempts must be positive.");
     outageAttempts = attempts;
+    return this;
+  }
+
+  /**
+   * Lets the drill run although it cannot test something. Without this, a caveat fails the test.
+   */
+  @Api
+  @CanIgnoreReturnValue
+  public Drill accepting(Caveat caveat) {
+    accepted.add(caveat);
+    return this;
+  }
+
+  /**
+   * Moves the group past the records that it has not read, such as those of another test. Without
+   * this, they fail the test.
+   */
+  @Api
+  @CanIgnoreReturnValue
+  public Drill skipUnreadRecords() {
+    skipsUnread = true;
     return this;
   }
 
@@ -229,8 +253,8 @@ public final class Drill {
 
   /**
    * Has a second instance join and take over the last record. It needs the {@link
-   * #transactionalIdPrefix} and two records. With a {@link #sentinel}, each instance gets work on
-   * every partition.
+   * #transactionalIdPrefix} and two records. On several partitions, it also needs a {@link
+   * #sentinel}, which gives each instance work on all of them.
    *
    * @throws AssertionError if both instances initialize or use the same transactional id
    */
@@ -288,7 +312,9 @@ public final class Drill {
             Optional.ofNullable(outputTopic),
             List.copyOf(records),
             Optional.ofNullable(sentinel),
-            finished);
+            finished,
+            Set.copyOf(accepted),
+            skipsUnread);
     Instance instance =
         new Instance(required(application, "application() or runningApplication()"));
     require(!records.isEmpty(), "a record()");

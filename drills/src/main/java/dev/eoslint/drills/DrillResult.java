@@ -16,9 +16,8 @@ public final class DrillResult {
   }
 
   /**
-   * Returns what the drill's setup has kept it from testing, each with the way to test it. They are
-   * also logged as warnings. With {@link Drill#runningApplication}, for example, a restart keeps
-   * the application's objects.
+   * Returns the {@linkplain Drill#accepting accepted} caveats that apply to this drill, each with
+   * the way to test what it leaves out.
    */
   @Api
   public List<String> caveats() {

@@ -2,6 +2,7 @@ package dev.eoslint.drills;
 
 import dev.eoslint.drills.InconclusiveDrillError.Reason;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,11 @@ final class DrillRun {
   }
 
   DrillResult perform(Fault fault) throws Exception {
+    List<Caveat> caveats = fault.caveats(this);
+    caveats.forEach(this::requireAccepted);
+    if (!plan.skipsUnread()) {
+      requireNothingUnread();
+    }
     // Without an offset, auto.offset.reset=latest would skip the records and still seem to catch
     // up.
     rewind();
@@ -38,15 +44,41 @@ final class DrillRun {
         output.isPresent() ? cluster.endOffsets(output.get()) : Map.of();
     fault.inject(this);
     stop();
-    List<String> caveats = fault.caveats(this);
-    // Most tests assert on their own stubs and never look at the result.
-    caveats.forEach(
-        caveat -> System.getLogger(Drill.class.getName()).log(System.Logger.Level.WARNING, caveat));
     return new DrillResult(
         output.isPresent()
             ? Optional.of(cluster.read(output.get(), outputStarts))
             : Optional.empty(),
-        caveats);
+        caveats.stream().map(Caveat::text).toList());
+  }
+
+  private void requireAccepted(Caveat caveat) {
+    if (!plan.accepted().contains(caveat)) {
+      throw new InconclusiveDrillError(
+          Reason.CAVEAT_NOT_ACCEPTED,
+          "%s To go on without that, add accepting(Caveat.%s).".formatted(caveat.text(), caveat));
+    }
+  }
+
+  /** Fails if moving the group to the end would skip records, which it would never get again. */
+  private void requireNothingUnread() throws Exception {
+    group.awaitEmpty();
+    Map<TopicPartition, Long> committed = new HashMap<>(group.offsets());
+    committed.keySet().retainAll(startOffsets.keySet());
+    boolean isBehind =
+        startOffsets.entrySet().stream()
+            .anyMatch(end -> committed.getOrDefault(end.getKey(), 0L) < end.getValue());
+    // The offsets alone would also count the markers of transactions and deleted records.
+    int unread = isBehind ? cluster.count(plan.topic(), committed) : 0;
+    if (unread > 0) {
+      throw new InconclusiveDrillError(
+          Reason.COULD_NOT_RUN,
+          "the group '%s' has %d unread %s on '%s'. Let the application catch up first, use a new topic, or add skipUnreadRecords()."
+              .formatted(group.name(), unread, unread == 1 ? "record" : "records", plan.topic()));
+    }
+  }
+
+  int partitions() {
+    return startOffsets.size();
   }
 
   /** Moves the stopped application to the first record of this run. */

@@ -7,8 +7,8 @@ interface Fault {
   /** Starts the application, exposes it to the fault, and waits until it has caught up. */
   void inject(DrillRun run) throws Exception;
 
-  /** Returns what the way this drill was set up has kept it from testing. */
-  default List<String> caveats(DrillRun run) {
+  /** Returns what the way this drill was set up keeps it from testing. */
+  default List<Caveat> caveats(DrillRun run) {
     return List.of();
   }
 }

@@ -35,7 +35,7 @@ final class Fencing implements Fault {
   }
 
   @Override
-  public List<String> caveats(DrillRun run) {
+  public List<Caveat> caveats(DrillRun run) {
     return restarts ? run.application.caveatsOfRestart() : List.of();
   }
 

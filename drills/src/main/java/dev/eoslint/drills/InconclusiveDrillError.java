@@ -12,7 +12,9 @@ public final class InconclusiveDrillError extends AssertionError {
     /** The application was not exposed to the fault. */
     FAULT_NEVER_FIRED("The fault never fired"),
     /** The application did not get past the records. */
-    NEVER_CAUGHT_UP("The application never caught up");
+    NEVER_CAUGHT_UP("The application never caught up"),
+    /** The drill cannot test something as it is set up, and the test has not accepted that. */
+    CAVEAT_NOT_ACCEPTED("The drill would leave something untested");
 
     private final String headline;
 

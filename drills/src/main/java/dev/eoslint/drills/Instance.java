@@ -36,11 +36,9 @@ final class Instance implements AutoCloseable {
   }
 
   /** Returns what a restart of this instance keeps although a crash would lose it. */
-  List<String> caveatsOfRestart() {
+  List<Caveat> caveatsOfRestart() {
     return application instanceof RunningApplication
-        ? List.of(
-            "Only the consumers were restarted, not the application's objects, so a duplicate filter in memory passes this drill and fails after a crash."
-                + " To test that, use application() instead of runningApplication(), with a ChildProcess if static fields hold state.")
+        ? List.of(Caveat.MEMORY_SURVIVES_RESTART)
         : List.of();
   }
 

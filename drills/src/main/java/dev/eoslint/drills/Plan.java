@@ -2,6 +2,7 @@ package dev.eoslint.drills;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** What all drills need to know, as {@link Drill} has collected it. */
@@ -11,7 +12,9 @@ record Plan(
     Optional<String> outputTopic,
     List<Input> records,
     Optional<Input> sentinel,
-    Callable<Boolean> finished) {
+    Callable<Boolean> finished,
+    Set<Caveat> accepted,
+    boolean skipsUnread) {
   List<Input> allButLastRecord() {
     return records.subList(0, records.size() - 1);
   }

@@ -16,7 +16,7 @@ final class Redelivery implements Fault {
   }
 
   @Override
-  public List<String> caveats(DrillRun run) {
+  public List<Caveat> caveats(DrillRun run) {
     return run.application.caveatsOfRestart();
   }
 }

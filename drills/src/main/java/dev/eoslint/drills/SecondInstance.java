@@ -54,11 +54,10 @@ record SecondInstance(String prefix, Application other) implements Fault {
   }
 
   @Override
-  public List<String> caveats(DrillRun run) {
-    return run.plan.sentinel().isPresent()
+  public List<Caveat> caveats(DrillRun run) {
+    return run.plan.sentinel().isPresent() || run.partitions() == 1
         ? List.of()
-        : List.of(
-            "A producer that is created only for a record of another partition was not seen. Add a sentinel() to give each partition work.");
+        : List.of(Caveat.IDLE_PARTITIONS);
   }
 
   private void process(List<Input> records, String instance, DrillRun run) throws Exception {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.eoslint.drills.Application;
+import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
+import dev.eoslint.drills.InconclusiveDrillError;
 import dev.eoslint.proofs.Billing.Framework;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -29,7 +31,7 @@ final class AccidentalPassTest extends DrillFixture {
   })
   void secondInstanceSeesTheIdsOfIdleWorkers(
       String situation, String busy, String idle, String otherBusy, String otherIdle) {
-    Drill drill = rollingUpdate(workers(busy, idle));
+    Drill drill = rollingUpdate(workers(busy, idle)).accepting(Caveat.IDLE_PARTITIONS);
 
     assertThatThrownBy(() -> drill.secondInstance(workers(otherBusy, otherIdle)), "%s", situation)
         .isExactlyInstanceOf(AssertionError.class)
@@ -59,13 +61,17 @@ final class AccidentalPassTest extends DrillFixture {
     try (var context = SpringBilling.start(correct(Framework.SPRING, false), "")) {
       var listeners = context.getBean(KafkaListenerEndpointRegistry.class);
 
-      DrillResult result =
-          drill().runningApplication(listeners::stop, listeners::start).redeliver();
+      Drill drill = drill().runningApplication(listeners::stop, listeners::start);
+
+      assertThatThrownBy(drill::redeliver)
+          .isInstanceOf(InconclusiveDrillError.class)
+          .hasMessageContaining("accepting(Caveat.MEMORY_SURVIVES_RESTART)");
+      DrillResult result = drill.accepting(Caveat.MEMORY_SURVIVES_RESTART).redeliver();
 
       assertThat(result.caveats())
           .singleElement()
           .asString()
-          .contains("Only the consumers were restarted", "in memory", "use application()");
+          .contains("Only the consumers are restarted", "in memory", "use application()");
       assertThat(result.toString()).contains(result.caveats());
     }
   }

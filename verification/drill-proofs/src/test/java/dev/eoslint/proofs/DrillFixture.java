@@ -3,9 +3,13 @@ package dev.eoslint.proofs;
 import dev.eoslint.drills.Drill;
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +36,13 @@ abstract class DrillFixture {
                       .map(name -> new NewTopic(name, 3, (short) 1))
                       .toList())
               .all());
+    } else {
+      // A drill that fails on purpose leaves unread records.
+      Map<TopicPartition, RecordsToDelete> all =
+          IntStream.range(0, 3)
+              .mapToObj(each -> new TopicPartition("orders", each))
+              .collect(Collectors.toMap(each -> each, _ -> RecordsToDelete.beforeOffset(-1)));
+      Results.of(admin.deleteRecords(all).all());
     }
   }
 

@@ -53,6 +53,7 @@ record Examples(String broker, Billing billing, Payments payments) {
         .application(() -> billing.startOn("host-a"))
         .record("alice", "order-1")
         .record("bob", "order-2")
+        .sentinel("nobody", "ping")
         .secondInstance(() -> billing.startOn("host-b"));
     assertThat(payments.charges()).containsExactly("order-1", "order-2");
   }

@@ -3,6 +3,7 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.ChildProcess;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.InconclusiveDrillError;
@@ -11,7 +12,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,7 +67,11 @@ final class InconclusiveDrillTest extends DrillFixture {
 
   @Test
   void instanceWithoutTransactionsSharesNoId() {
-    Drill drill = plain(false).record("bob", "order-2").transactionalIdPrefix("billing-");
+    Drill drill =
+        plain(false)
+            .record("bob", "order-2")
+            .transactionalIdPrefix("billing-")
+            .accepting(Caveat.IDLE_PARTITIONS);
 
     assertInconclusive(
         () -> drill.secondInstance(() -> () -> {}),
@@ -124,6 +133,45 @@ final class InconclusiveDrillTest extends DrillFixture {
     } finally {
       started.get(0).close();
     }
+  }
+
+  @Test
+  void unreadRecordIsSkippedOnlyOnRequest() throws Exception {
+    Map<String, Object> config = Map.of("bootstrap.servers", broker);
+    try (var other = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      other.send(new ProducerRecord<>("orders", "waiting")).get();
+    }
+
+    assertInconclusive(plain(false)::redeliver, Reason.COULD_NOT_RUN, "1 unread record on");
+    assertInconclusive(plain(false).group("new")::redeliver, Reason.COULD_NOT_RUN, "unread");
+    assertThat(payments.charges()).isEmpty();
+
+    plain(false).skipUnreadRecords().redeliver();
+    assertThat(payments.charges()).containsExactly("order-1");
+  }
+
+  @Test
+  void markerOfATransactionIsNoUnreadRecord() throws Exception {
+    Map<String, Object> config = Map.of("bootstrap.servers", broker, "transactional.id", "other");
+    try (var other = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      other.initTransactions();
+      other.beginTransaction();
+      other.send(new ProducerRecord<>("orders", "withdrawn")).get();
+      other.abortTransaction();
+    }
+
+    plain(false).redeliver();
+    assertThat(payments.charges()).containsExactly("order-1");
+  }
+
+  @Test
+  void caveatMustBeAccepted() {
+    Drill drill = plain(true).record("bob", "order-2").transactionalIdPrefix("billing-");
+
+    assertInconclusive(
+        () -> drill.accepting(Caveat.MEMORY_SURVIVES_RESTART).secondInstance(() -> () -> {}),
+        Reason.CAVEAT_NOT_ACCEPTED,
+        "accepting(Caveat.IDLE_PARTITIONS)");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.CheckException;
+import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
 import java.io.IOException;
@@ -116,6 +117,7 @@ final class PageServicesTest extends DrillFixture {
               .topic(name)
               .record("alice", order("order-1"))
               .sentinel("nobody", order("ping"))
+              .accepting(Caveat.MEMORY_SURVIVES_RESTART)
               .runningApplication(listeners::stop, listeners::start));
     }
   }

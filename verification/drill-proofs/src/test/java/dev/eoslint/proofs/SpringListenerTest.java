@@ -2,6 +2,7 @@ package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.ChildProcess;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
@@ -36,6 +37,7 @@ final class SpringListenerTest extends DrillFixture {
               .outputTopic("invoices")
               .transactionalIdPrefix("billing-")
               .runningApplication(listeners::stop, listeners::start)
+              .accepting(Caveat.MEMORY_SURVIVES_RESTART)
               .fenceBeforeCommit();
 
       assertThat(result.outputValues()).containsExactly("order-1", "order-2");
