@@ -8,13 +8,13 @@ inputs:
   changed-since:
     description: Report only findings that the merge base with this Git ref does not have. Needs fetch-depth 0.
   classpath:
-    description: The application's jars, as for --classpath, such as @target/classpath.txt.
+    description: The application's jars, as for --classpath. Defaults to those that a build with an eoslint plugin has recorded.
   fail-on:
     description: error, warning, info or never. Defaults to the settings file, or else warning.
   fail-on-stale-baseline:
-    description: true to fail if the baseline needs pruning. Otherwise the settings file decides.
+    description: true to fail whenever the baseline needs pruning, false never to. Defaults to the settings file, or else only the entry of a fixed mistake fails.
   fail-on-unchecked:
-    description: true to report an error wherever a main check could not decide. Otherwise the settings file decides.
+    description: true to report an error wherever a main check could not decide, false to only name such places. Defaults to the settings file, or else a warning.
   min-severity:
     description: info, warning or error. Lower findings are not looked for. Defaults to the settings file, or else info.
   strict:
@@ -28,7 +28,7 @@ inputs:
 
 outputs:
   exit-code:
-    description: 0 for success, 1 for findings, 2 for invalid usage, 3 for an incomplete analysis, as of Kotlin that is not compiled.
+    description: 0 for success, 1 for findings, 2 for invalid usage, 3 for an incomplete analysis.
     value: ${{ steps.check.outputs.exit-code }}
 
 runs:

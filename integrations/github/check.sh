@@ -2,11 +2,12 @@
 # The step of action.yml: logs the findings, annotates them, writes the job summary and exits as eoslint does.
 set -euo pipefail
 
-# add_flag NAME VALUE: passes an input as the flag of the same name.
+# add_flag NAME VALUE [FALSE_FLAG]: passes an input as the flag of the same name, or as FALSE_FLAG.
 add_flag() {
   case $2 in
     true | True | TRUE) arguments+=("--$1") ;;
-    false | False | FALSE) ;;
+    false | False | FALSE) arguments+=("${@:3}") ;;
+    '') ;;
     *)
       echo "::error::The input '$1' must be true or false."
       echo 'exit-code=2' >>"$GITHUB_OUTPUT"
@@ -17,15 +18,15 @@ add_flag() {
 
 summary=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
 annotations=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
-arguments=(--require-compiled --format=text "--format=github=$annotations" "--format=markdown=$summary")
+arguments=(--format=text "--format=github=$annotations" "--format=markdown=$summary")
 [[ -z ${INPUT_CHANGED_SINCE:-} ]] || arguments+=("--changed-since=$INPUT_CHANGED_SINCE")
 [[ -z ${INPUT_CLASSPATH:-} ]] || arguments+=("--classpath=$INPUT_CLASSPATH")
 [[ -z ${INPUT_FAIL_ON:-} ]] || arguments+=("--fail-on=$INPUT_FAIL_ON")
 [[ -z ${INPUT_MIN_SEVERITY:-} ]] || arguments+=("--min-severity=$INPUT_MIN_SEVERITY")
 [[ -z ${INPUT_SARIF_FILE:-} ]] || arguments+=("--format=sarif=$INPUT_SARIF_FILE")
-add_flag strict "${INPUT_STRICT:-false}"
-add_flag fail-on-stale-baseline "${INPUT_FAIL_ON_STALE_BASELINE:-false}"
-add_flag fail-on-unchecked "${INPUT_FAIL_ON_UNCHECKED:-false}"
+add_flag strict "${INPUT_STRICT:-}"
+add_flag fail-on-stale-baseline "${INPUT_FAIL_ON_STALE_BASELINE:-}" --no-fail-on-stale-baseline
+add_flag fail-on-unchecked "${INPUT_FAIL_ON_UNCHECKED:-}" --no-fail-on-unchecked
 while read -r argument; do
   [[ -z $argument ]] || arguments+=("$argument")
 done <<<"${INPUT_ARGUMENTS:-}"

@@ -24,12 +24,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
-      # Kotlin is read from its classes, and the check fails without them. For Kotlin, enable one of:
+          java-version: 25
+      # Kotlin is read from its classes, and a transactional service fails without them. For Kotlin, enable one of:
       # - run: mvn --batch-mode compile
       # - run: ./gradlew classes
       - uses: YOUR-ORG/eoslint@YOUR-TAG
         with:
-          fail-on-stale-baseline: true
           # Empty on a push, which reports all findings.
           changed-since: ${{ github.base_ref && format('origin/{0}', github.base_ref) }}

@@ -10,12 +10,12 @@ eoslint:
     # More arguments, such as --strict to also warn on weaker evidence.
     EOSLINT_ARGUMENTS: ''
   script:
-    # Kotlin is read from its classes, and the check fails without them. For Kotlin, enable one of:
+    # Kotlin is read from its classes, and a transactional service fails without them. For Kotlin, enable one of:
     # - ./mvnw --batch-mode compile
     # - ./gradlew classes
     - curl --fail --silent --show-error --location --output eoslint.jar "$EOSLINT_JAR_URL"
     - >-
-      java -jar eoslint.jar check --require-compiled --fail-on-stale-baseline --format text
+      java -jar eoslint.jar check --format text
       --format gitlab=gl-code-quality-report.json --format junit=eoslint-junit.xml $EOSLINT_ARGUMENTS
   artifacts:
     when: always

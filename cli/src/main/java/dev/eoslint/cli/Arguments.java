@@ -3,6 +3,7 @@ package dev.eoslint.cli;
 import dev.eoslint.analyzer.lint.NearestName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.MissingArgumentException;
@@ -69,6 +70,17 @@ final class Arguments {
 
   boolean has(Option option) {
     return line.hasOption(option);
+  }
+
+  /**
+   * Returns whether a negatable flag is on. The last mention wins, so a job can override a hook.
+   */
+  Optional<Boolean> truth(Option negatable) {
+    List<Option> spellings = Usage.spellings(negatable);
+    return Stream.of(line.getOptions())
+        .filter(spellings::contains)
+        .reduce((earlier, later) -> later)
+        .map(spellings.getFirst()::equals);
   }
 
   /** Returns the values of an option that can be repeated, in order. */

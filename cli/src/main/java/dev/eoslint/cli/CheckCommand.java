@@ -210,18 +210,14 @@ final class CheckCommand implements Command {
                 arguments.has(SHOW_INFOS),
                 quiet,
                 arguments.has(RunDetails.VERBOSE),
-                arguments.has(STATISTICS)),
-            settings);
+                arguments.has(STATISTICS)));
     for (FormatChoice<ReportFormat> choice : choices) {
       if (choice.file().isPresent()) {
         writer.render(result, choice.format(), output.nextFile());
       }
     }
     writer.print(result, choices);
-    if (!quiet) {
-      new ClassPathOption(arguments, buffered).suggestRecords(result);
-    }
-    return exitCode(result, settings);
+    return ExitCode.of(result.verdict());
   }
 
   /**
@@ -234,17 +230,5 @@ final class CheckCommand implements Command {
     } finally {
       output.deliver();
     }
-  }
-
-  static ExitCode exitCode(LintResult result, LintSettings settings) {
-    if (result.incomplete()) {
-      return ExitCode.FAULT;
-    }
-    boolean failsOnGaps = settings.failOnGaps() && !result.coverage().failingGaps().isEmpty();
-    return settings.failOn().isReachedBy(result)
-            || failsOnGaps
-            || !result.known().failingEntries().isEmpty()
-        ? ExitCode.FINDINGS
-        : ExitCode.CLEAN;
   }
 }

@@ -1,11 +1,6 @@
 package dev.eoslint.cli;
 
-import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.lint.LibrarySettings;
-import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.model.CoverageGap;
-import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.source.ClassPathRecord;
 import dev.eoslint.analyzer.source.Encoding;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.index.FileBytes;
@@ -22,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,10 +31,7 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
           "JARS",
           "The application's dependencies, to read those that configure Kafka or get records:"
               + " jars and 'FOLDER/*', separated as for java, or @FILE with such a list or one"
-              + " path per line. Nothing is downloaded. Repeatable.");
-
-  /** A library that sets up Kafka can make a broken promise hold. */
-  private static final String UNMET_GUARANTEE = "unmet-guarantee";
+              + " path per line. Nothing is downloaded. Repeatable. Default: the jars that the last build with an eoslint plugin has recorded.");
 
   private static final int LARGEST_LIST = 8 << 20;
 
@@ -50,9 +41,15 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
 
   /** Returns {@code settings} with the class path of the project in {@code root}, and a cache. */
   LibrarySettings over(LibrarySettings settings, Path root) throws UsageException, IOException {
-    if (!arguments.has(CLASSPATH)) {
-      return settings;
-    }
+    LibrarySettings named =
+        arguments.has(CLASSPATH) ? settings.withClassPath(jars(settings, root)) : settings;
+    return surroundings
+        .cacheFolder()
+        .map(folder -> named.withCache(folder.resolve("libraries")))
+        .orElse(named);
+  }
+
+  private List<Path> jars(LibrarySettings settings, Path root) throws UsageException, IOException {
     refuseExpandedWildcard();
     Set<Path> files = new LinkedHashSet<>();
     for (String value : arguments.values(CLASSPATH)) {
@@ -66,41 +63,7 @@ record ClassPathOption(Arguments arguments, Surroundings surroundings) {
     if (!settings.read()) {
       print("warning: --classpath has no effect, since the settings have 'readLibraries: false'.");
     }
-    LibrarySettings named = settings.withClassPath(List.copyOf(files));
-    return surroundings
-        .cacheFolder()
-        .map(folder -> named.withCache(folder.resolve("libraries")))
-        .orElse(named);
-  }
-
-  /**
-   * Names the class path that a build has recorded, if the run has missed a library. It is not used
-   * unasked: a baseline holds for one way of running.
-   */
-  void suggestRecords(LintResult result) throws IOException {
-    if (arguments.has(CLASSPATH)) {
-      return;
-    }
-    Optional<ClassPathRecord> recorded =
-        Stream.concat(
-                result.findings().stream()
-                    .filter(each -> each.rule().equals(UNMET_GUARANTEE))
-                    .map(Finding::site),
-                result.coverage().gaps().stream()
-                    .filter(gap -> gap.advice().given())
-                    .map(CoverageGap::site))
-            .flatMap(site -> Folders.upwardsFrom(Folders.parent(site.file())).stream())
-            .distinct()
-            .flatMap(
-                folder -> ClassPathRecord.of(FileNames.resolve(result.root(), folder)).stream())
-            .findFirst();
-    if (recorded.isPresent()) {
-      Path file = recorded.get().file();
-      Path here = real(surroundings.workingFolder());
-      print(
-          "note: A build has recorded the jars of this project. To have them read, add --classpath @"
-              + FileNames.toString(file.startsWith(here) ? here.relativize(file) : file));
-    }
+    return List.copyOf(files);
   }
 
   private void print(String line) throws IOException {

@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.lint.Gate;
 import java.util.List;
 
 /** What the exit code of the command means; the same for every output format. */
@@ -7,7 +8,7 @@ enum ExitCode {
   CLEAN(0, "No finding at or above the failing level."),
   FINDINGS(
       1,
-      "Findings at or above the failing level, coverage gaps with --fail-on-gaps, or stale entries with --fail-on-stale-baseline."),
+      "Findings at or above the failing level, a baseline entry whose mistake is fixed, or coverage gaps with --fail-on-gaps."),
   USAGE(2, "Invalid command line, settings, baseline or Git revision."),
   FAULT(3, "A file could not be analyzed or a report could not be written. Overrides 1."),
   NO_SHUTDOWN(1, "The editor left without shutting the language server down.");
@@ -18,6 +19,14 @@ enum ExitCode {
   ExitCode(int number, String meaning) {
     this.number = number;
     this.meaning = meaning;
+  }
+
+  static ExitCode of(Gate.Verdict verdict) {
+    return switch (verdict) {
+      case INCOMPLETE -> FAULT;
+      case FINDINGS, GAPS, STALE_BASELINE -> FINDINGS;
+      case PASSED -> CLEAN;
+    };
   }
 
   int number() {

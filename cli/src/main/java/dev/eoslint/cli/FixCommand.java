@@ -114,10 +114,9 @@ final class FixCommand implements Command {
                 arguments.has(CheckCommand.SHOW_INFOS),
                 /* quiet= */ false,
                 arguments.has(RunDetails.VERBOSE),
-                /* statistics= */ false),
-            settings)
+                /* statistics= */ false))
         .print(result, List.of(new FormatChoice<>(ReportFormat.TEXT, Optional.empty())));
-    return CheckCommand.exitCode(result, settings);
+    return ExitCode.of(result.verdict());
   }
 
   private ExitCode printDiff(FixOutcome outcome) throws IOException {

@@ -21,7 +21,6 @@ import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.RunProgress;
-import dev.eoslint.reports.StaleBaselineFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,12 +85,7 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
         new PrintedFindings(values.path("request").resolveSibling("printed.txt"), result.root());
     console(settings, Duration.ofNanos(System.nanoTime() - start))
         .write(result, surroundings.out(), finding -> log.add(ReportFormat.TEXT, finding));
-    ReportOptions options =
-        new ReportOptions(
-            ToolVersion.number(),
-            surroundings.workingFolder(),
-            settings.failOn(),
-            settings.failOnGaps());
+    ReportOptions options = new ReportOptions(ToolVersion.number(), surroundings.workingFolder());
     for (ReportFormat format : printed) {
       // The annotations of a build add up, while any other format is a document of its own.
       LintResult shown =
@@ -110,7 +104,10 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
       }
     }
     Optional<String> failure =
-        unwritten.isEmpty() ? verdict(result, settings) : Optional.of(String.join("\n", unwritten));
+        unwritten.isEmpty()
+            ? BuildFailure.inGradle(result, surroundings.workingFolder())
+                .message(values.path("sarifFile"))
+            : Optional.of(String.join("\n", unwritten));
     // A revision can move, and each build must print its annotations.
     boolean reusable =
         comparison.changedSince().isEmpty() && printed.isEmpty() && !result.incomplete();
@@ -217,22 +214,6 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
     if (values.isOn("showGaps")) {
       return report.withGapList();
     }
-    return settings.failOnGaps() ? report.withFailingGapList() : report;
-  }
-
-  private Optional<String> verdict(LintResult result, LintSettings settings) {
-    if (values.isOn("failOnIncomplete") && result.incomplete()) {
-      return Optional.of("The analysis is incomplete: the lines above say what was not analyzed.");
-    }
-    if (settings.failOn().isReachedBy(result)) {
-      return Optional.of(
-          BuildFailure.inGradle(result, settings.failOn(), surroundings.workingFolder())
-              .message(values.path("sarifFile")));
-    }
-    if (settings.failOnGaps() && !result.coverage().failingGaps().isEmpty()) {
-      return Optional.of(
-          "eoslint could not check everything, and 'failOnGaps' is set: see the coverage gaps above.");
-    }
-    return StaleBaselineFailure.inGradle(result);
+    return settings.gate().failOnGaps() ? report.withFailingGapList() : report;
   }
 }

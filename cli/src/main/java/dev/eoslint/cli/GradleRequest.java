@@ -2,6 +2,7 @@ package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -84,10 +85,8 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
   private LintSettings over(LintSettings inFile) throws UsageException {
     LintSettings all = values.truth("includeTests").map(inFile::withIncludeTests).orElse(inFile);
     all = values.truth("strict").map(all::withStrict).orElse(all);
-    all = values.truth("failOnGaps").map(all::withFailOnGaps).orElse(all);
-    all = values.truth("failOnStaleBaseline").map(all::withFailOnStaleBaseline).orElse(all);
-    all = values.truth("failOnUnchecked").map(all::withFailOnUnchecked).orElse(all);
-    all = word("failOn", FailingLevel.words(), FailingLevel::of).map(all::withFailOn).orElse(all);
+    Gate gate = over(all.gate());
+    all = all.withGate(any -> gate);
     all =
         word("minimumConfidence", CONFIDENCES, Confidence::of)
             .map(all::withMinimumConfidence)
@@ -107,6 +106,16 @@ record GradleRequest(GradleValues values, Supplier<Linter> linter, Surroundings 
       throw new UsageException(unknown.get() + " 'gradle eoslintExplain' lists all rules.");
     }
     return rules.over(all, linter.get().catalogue());
+  }
+
+  private Gate over(Gate inFile) throws UsageException {
+    Gate gate = values.truth("failOnGaps").map(inFile::withFailOnGaps).orElse(inFile);
+    gate = values.truth("failOnIncomplete").map(gate::withFailOnIncomplete).orElse(gate);
+    gate = values.truth("failOnStaleBaseline").map(gate::withFailOnStaleBaseline).orElse(gate);
+    gate = values.truth("failOnUnchecked").map(gate::withFailOnUnchecked).orElse(gate);
+    return word("failOn", FailingLevel.words(), FailingLevel::of)
+        .map(gate::withFailOn)
+        .orElse(gate);
   }
 
   private <T> Optional<T> word(

@@ -141,11 +141,7 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
     printFailures(result);
     ReportOptions options =
         new ReportOptions(
-            ToolVersion.number(),
-            surroundings.workingFolder(),
-            request.settings().failOn(),
-            request.settings().failOnGaps(),
-            values.isOn("showGaps"));
+            ToolVersion.number(), surroundings.workingFolder(), values.isOn("showGaps"));
     MapFormat.TEXT.report(options).write(result, surroundings.out());
     List<String> stale = new ArrayList<>();
     for (Map.Entry<Path, MapFormat> file : files.entrySet()) {

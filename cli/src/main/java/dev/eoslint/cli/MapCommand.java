@@ -5,7 +5,6 @@ import dev.eoslint.analyzer.check.Checker;
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsException;
@@ -104,23 +103,14 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     ExitCode exitCode =
         check
             ? check(result, request.home(), choices.get(0).file())
-            : write(result, choices, request.settings(), arguments.has(CheckCommand.SHOW_GAPS));
+            : write(result, choices, arguments.has(CheckCommand.SHOW_GAPS));
     return result.incomplete() ? ExitCode.FAULT : exitCode;
   }
 
-  private ExitCode write(
-      LintResult result,
-      List<FormatChoice<MapFormat>> choices,
-      LintSettings settings,
-      boolean listGaps)
+  private ExitCode write(LintResult result, List<FormatChoice<MapFormat>> choices, boolean listGaps)
       throws IOException {
     ReportOptions options =
-        new ReportOptions(
-            ToolVersion.number(),
-            surroundings.workingFolder(),
-            settings.failOn(),
-            settings.failOnGaps(),
-            listGaps);
+        new ReportOptions(ToolVersion.number(), surroundings.workingFolder(), listGaps);
     boolean failed = false;
     for (FormatChoice<MapFormat> choice : choices) {
       Report report = choice.format().report(options);

@@ -1,7 +1,6 @@
 package dev.eoslint.cli;
 
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.ReportFormat;
@@ -32,22 +31,12 @@ final class ReportWriter {
    * @param style how text on standard output looks
    * @param elapsed how long the run took
    */
-  ReportWriter(
-      Surroundings surroundings,
-      ConsoleStyle style,
-      Duration elapsed,
-      View view,
-      LintSettings settings) {
+  ReportWriter(Surroundings surroundings, ConsoleStyle style, Duration elapsed, View view) {
     this.surroundings = surroundings;
     this.style = style;
     this.elapsed = elapsed;
     this.view = view;
-    this.options =
-        new ReportOptions(
-            ToolVersion.number(),
-            surroundings.workingFolder(),
-            settings.failOn(),
-            settings.failOnGaps());
+    this.options = new ReportOptions(ToolVersion.number(), surroundings.workingFolder());
   }
 
   /** Writes the report that is meant for a file. */
@@ -76,7 +65,7 @@ final class ReportWriter {
               result,
               textOnOutput || standardOutput.isEmpty() ? surroundings.out() : surroundings.err());
     }
-    console()
+    console(result)
         .write(
             result,
             textOnOutput && !view.statistics()
@@ -84,7 +73,7 @@ final class ReportWriter {
                 : OutputStream.nullOutputStream());
   }
 
-  private ConsoleReport console() {
+  private ConsoleReport console(LintResult result) {
     ConsoleReport report =
         new ConsoleReport(
             style,
@@ -102,6 +91,6 @@ final class ReportWriter {
     if (view.listGaps()) {
       return report.withGapList();
     }
-    return options.failOnGaps() ? report.withFailingGapList() : report;
+    return result.gate().failOnGaps() ? report.withFailingGapList() : report;
   }
 }

@@ -3,6 +3,7 @@ package dev.eoslint.cli;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.ConfigurationOption;
 import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.RuleSelection;
@@ -41,15 +42,18 @@ final class SettingsOptions {
           "fail-on-gaps",
           "Exit with code 1 if a whole file or Kafka client could not be checked, as with an unsupported language, framework or version.");
 
+  private static final Option FAIL_ON_INCOMPLETE =
+      Usage.negatable(
+          "fail-on-incomplete",
+          "Exit with code 3 for each file that could not be analyzed, or for none. Default: unless the file is accepted as not checked, or --fail-on is never.");
   private static final Option FAIL_ON_STALE_BASELINE =
-      Usage.flag(
+      Usage.negatable(
           "fail-on-stale-baseline",
-          "Exit with code 1 if the baseline needs pruning, as after a fix or a rename.");
-
+          "Exit with code 1 whenever the baseline needs pruning, as after a rename, or never. Default: only for the entry of a fixed mistake.");
   private static final Option FAIL_ON_UNCHECKED =
-      Usage.flag(
+      Usage.negatable(
           "fail-on-unchecked",
-          "Report an error wherever one of the four main checks could not decide.");
+          "Report an error wherever a main check could not decide, or only name such places. Default: a warning, unless the code visibly applies the cure.");
   private static final Option MIN_CONFIDENCE =
       Usage.option(
           "min-confidence",
@@ -99,6 +103,7 @@ final class SettingsOptions {
           EXCLUDE,
           FAIL_ON,
           FAIL_ON_GAPS,
+          FAIL_ON_INCOMPLETE,
           FAIL_ON_STALE_BASELINE,
           FAIL_ON_UNCHECKED,
           IGNORE,
@@ -114,7 +119,7 @@ final class SettingsOptions {
 
   /** Those that decide what is found, for a command that findings do not fail. */
   static final Usage.Section ANALYSIS_SECTION =
-      sectionWithout(FAIL_ON, FAIL_ON_GAPS, FAIL_ON_STALE_BASELINE);
+      sectionWithout(FAIL_ON, FAIL_ON_GAPS, FAIL_ON_INCOMPLETE, FAIL_ON_STALE_BASELINE);
 
   /** Those that decide which findings fail a check, and so which the baseline accepts. */
   static final Usage.Section BASELINE_SECTION =
@@ -123,7 +128,12 @@ final class SettingsOptions {
   /** Those of a command that shows verdicts, which need the whole analysis. */
   static final Usage.Section VERDICT_SECTION =
       sectionWithout(
-          FAIL_ON, FAIL_ON_GAPS, FAIL_ON_STALE_BASELINE, FAIL_ON_UNCHECKED, MIN_SEVERITY);
+          FAIL_ON,
+          FAIL_ON_GAPS,
+          FAIL_ON_INCOMPLETE,
+          FAIL_ON_STALE_BASELINE,
+          FAIL_ON_UNCHECKED,
+          MIN_SEVERITY);
 
   private final Arguments arguments;
 
@@ -169,21 +179,8 @@ final class SettingsOptions {
     if (arguments.has(STRICT)) {
       all = all.withStrict(true);
     }
-    if (arguments.has(FAIL_ON_GAPS)) {
-      all = all.withFailOnGaps(true);
-    }
-    if (arguments.has(FAIL_ON_STALE_BASELINE)) {
-      all = all.withFailOnStaleBaseline(true);
-    }
-    if (arguments.has(FAIL_ON_UNCHECKED)) {
-      all = all.withFailOnUnchecked(true);
-    }
-    Optional<String> failOn = arguments.value(FAIL_ON);
-    if (failOn.isPresent()) {
-      all =
-          all.withFailOn(
-              Word.read("--fail-on", failOn.get(), FailingLevel.words(), FailingLevel::of));
-    }
+    Gate gate = over(settings.gate());
+    all = all.withGate(any -> gate);
     Optional<String> minimumConfidence = arguments.value(MIN_CONFIDENCE);
     if (minimumConfidence.isPresent()) {
       all =
@@ -201,6 +198,18 @@ final class SettingsOptions {
       all = all.withKafkaVersion(version(kafkaVersion.get()));
     }
     return withRules(all, catalogue);
+  }
+
+  private Gate over(Gate inFile) throws UsageException {
+    Gate gate = arguments.has(FAIL_ON_GAPS) ? inFile.withFailOnGaps(true) : inFile;
+    gate = arguments.truth(FAIL_ON_INCOMPLETE).map(gate::withFailOnIncomplete).orElse(gate);
+    gate = arguments.truth(FAIL_ON_STALE_BASELINE).map(gate::withFailOnStaleBaseline).orElse(gate);
+    gate = arguments.truth(FAIL_ON_UNCHECKED).map(gate::withFailOnUnchecked).orElse(gate);
+    Optional<String> failOn = arguments.value(FAIL_ON);
+    return failOn.isEmpty()
+        ? gate
+        : gate.withFailOn(
+            Word.read("--fail-on", failOn.get(), FailingLevel.words(), FailingLevel::of));
   }
 
   private LintSettings withRules(LintSettings settings, RuleCatalogue catalogue)

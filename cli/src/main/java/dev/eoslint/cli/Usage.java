@@ -14,6 +14,8 @@ import org.apache.commons.cli.Option;
  */
 record Usage(String name, String synopsis, List<String> paragraphs, List<Section> sections) {
 
+  private static final String NEGATABLE = "[no-]";
+
   static final Option HELP = new Option("h", "help", false, "Print this help.");
 
   /** A list in the help. */
@@ -35,6 +37,19 @@ record Usage(String name, String synopsis, List<String> paragraphs, List<Section
     return new Option(null, name, false, description);
   }
 
+  /** Returns a flag that {@code no-} before its name turns off. The help shows it in this form. */
+  static Option negatable(String name, String description) {
+    return flag(NEGATABLE + name, description);
+  }
+
+  /** Returns an option as users can type it: a negatable flag as on and off, any other as it is. */
+  static List<Option> spellings(Option option) {
+    String name = option.getLongOpt();
+    return name.startsWith(NEGATABLE)
+        ? List.of(flag(name.replace(NEGATABLE, ""), ""), flag(name.replace(NEGATABLE, "no-"), ""))
+        : List.of(option);
+  }
+
   /** Returns an option with one value, which the help calls {@code label}. */
   static Option option(String name, String label, String description) {
     return Option.builder().longOpt(name).hasArg().argName(label).desc(description).get();
@@ -49,7 +64,7 @@ record Usage(String name, String synopsis, List<String> paragraphs, List<Section
     List<Option> all = new ArrayList<>();
     for (Section section : sections) {
       if (section instanceof OptionSection listed) {
-        all.addAll(listed.options());
+        listed.options().forEach(option -> all.addAll(spellings(option)));
       }
     }
     return all;

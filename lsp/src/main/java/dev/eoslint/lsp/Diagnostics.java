@@ -222,7 +222,7 @@ final class Diagnostics {
   }
 
   private DiagnosticSeverity failingSeverity() {
-    return analysis.settings().failOnGaps()
+    return analysis.settings().gate().failOnGaps()
         ? DiagnosticSeverity.Warning
         : DiagnosticSeverity.Information;
   }

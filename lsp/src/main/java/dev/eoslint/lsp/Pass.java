@@ -83,7 +83,7 @@ sealed interface Pass {
           .withoutRules(catalogue.names().stream().filter(name -> !rules.contains(name)).toList())
           .withMinimumSeverity(
               minimum.isAtLeast(settings.minimumSeverity()) ? minimum : settings.minimumSeverity())
-          .withFailOnGaps(false)
+          .withGate(gate -> gate.withFailOnGaps(false))
           .withSelective(true);
     }
 

@@ -198,8 +198,7 @@ final class Project {
   /** A baseline that cannot be read goes to {@code errors}, and accepts nothing. */
   private LintResult check(
       Pass pass, Map<Path, String> buffers, BooleanSupplier cancelled, Consumer<Notice> errors) {
-    LibrarySettings libraries =
-        settings.values().libraries().withModuleClassPaths(output.classPaths());
+    LibrarySettings libraries = settings.values().libraries();
     libraries = mavenRepository.map(libraries::withMavenRepository).orElse(libraries);
     LintSettings narrowed =
         pass.narrow(settings.values().withLibraries(libraries), linter.catalogue());

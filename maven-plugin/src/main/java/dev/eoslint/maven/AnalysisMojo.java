@@ -37,8 +37,8 @@ public abstract class AnalysisMojo extends AbstractMojo {
   private @Nullable Boolean strict;
 
   /**
-   * Whether what one of the four main checks could not decide is an error; what the settings file
-   * says, else <code>false</code>.
+   * Whether all that the four main checks could not decide is an error. Defaults to the settings
+   * file. Without it, such a place is a warning, unless the code visibly applies the cure.
    *
    * @since 0.1.0
    */

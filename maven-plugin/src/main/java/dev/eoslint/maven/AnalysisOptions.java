@@ -86,8 +86,8 @@ record AnalysisOptions(
     if (strict.isPresent()) {
       all = all.withStrict(strict.get());
     }
-    all = failOnUnchecked.map(all::withFailOnUnchecked).orElse(all);
-    all = failOnStaleBaseline.map(all::withFailOnStaleBaseline).orElse(all);
+    all = all.withGate(gate -> failOnUnchecked.map(gate::withFailOnUnchecked).orElse(gate));
+    all = all.withGate(gate -> failOnStaleBaseline.map(gate::withFailOnStaleBaseline).orElse(gate));
     return kafkaVersion.isPresent() ? all.withKafkaVersion(kafkaVersion.get()) : all;
   }
 

@@ -100,10 +100,7 @@ final class Analyzer {
             options.comparison(),
             "run Maven in '%s'");
     return new BuildAnalysis(
-        ignored.notedIn(result),
-        reactor,
-        request.settings(),
-        Duration.ofNanos(System.nanoTime() - start));
+        ignored.notedIn(result), reactor, Duration.ofNanos(System.nanoTime() - start));
   }
 
   /**
@@ -143,7 +140,8 @@ final class Analyzer {
   private LintRequest request(AnalysisOptions options, Optional<FailingLevel> failOn)
       throws MojoExecutionException {
     LintRequest request = request(options);
-    return failOn.map(request.settings()::withFailOn).map(request::withSettings).orElse(request);
+    return request.withSettings(
+        request.settings().withGate(gate -> failOn.map(gate::withFailOn).orElse(gate)));
   }
 
   /** Writes the inbox classes for the modules that are built, and the migration if one is named. */

@@ -1,8 +1,6 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.path.FileNames;
@@ -17,31 +15,18 @@ final class BuildAnalysis {
 
   private final LintResult result;
   private final Reactor reactor;
-  private final LintSettings settings;
   private final Duration elapsed;
 
   /**
    * Creates an analysis.
    *
    * @param result what the run found, also in modules that are not built
-   * @param settings the settings of the run
    * @param elapsed how long the run took
    */
-  BuildAnalysis(LintResult result, Reactor reactor, LintSettings settings, Duration elapsed) {
+  BuildAnalysis(LintResult result, Reactor reactor, Duration elapsed) {
     this.result = result;
     this.reactor = reactor;
-    this.settings = settings;
     this.elapsed = elapsed;
-  }
-
-  /** Returns the failing level of a module that does not say its own. */
-  FailingLevel failOn() {
-    return settings.failOn();
-  }
-
-  /** Returns whether coverage gaps fail a module that does not set the parameter itself. */
-  boolean failOnGaps() {
-    return settings.failOnGaps();
   }
 
   /** Returns how long the run took. */

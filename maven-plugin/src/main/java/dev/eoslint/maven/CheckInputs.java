@@ -38,14 +38,8 @@ record CheckInputs(Reactor reactor, Path startFolder, AnalysisOptions options, S
     return cache.run(this, classPaths);
   }
 
-  /**
-   * Returns whether a run has its result. Every check asks for the log of the first module that
-   * reports.
-   */
+  /** Returns whether a run has its result. */
   boolean hasResultIn(CachedRun run) {
-    return reactor
-        .firstReporter()
-        .flatMap(module -> run.find(new GoalOutput.Findings(module.id())))
-        .isPresent();
+    return run.find(new GoalOutput.Checked()).isPresent();
   }
 }

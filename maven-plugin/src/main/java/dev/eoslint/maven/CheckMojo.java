@@ -3,7 +3,6 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.SharedAnalyses.Shared;
-import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.ResultCache;
@@ -114,13 +113,13 @@ public final class CheckMojo extends GateMojo {
   private List<String> formats = new ArrayList<>();
 
   /**
-   * Whether the build ends with an error when a file of the module could not be analyzed, which is
-   * a warning otherwise.
+   * Whether a file of the module that could not be analyzed fails the build. Defaults to the
+   * settings file. Without it, such a file fails unless it is accepted as not checked.
    *
    * @since 0.1.0
    */
-  @Parameter(property = "eoslint.failOnIncomplete", defaultValue = "false")
-  private boolean failOnIncomplete;
+  @Parameter(property = "eoslint.failOnIncomplete")
+  private @Nullable Boolean failOnIncomplete;
 
   /**
    * Whether a coverage gap in the module, such as Kafka code in an unsupported language, fails the
@@ -171,67 +170,67 @@ public final class CheckMojo extends GateMojo {
   }
 
   private void check() throws MojoExecutionException, MojoFailureException {
-    Optional<FailingLevel> ownLevel =
-        ParameterWord.read("failOn", failOn, FailingLevel.words(), FailingLevel::of);
+    ModuleOptions gate =
+        new ModuleOptions(
+            ParameterWord.read("failOn", failOn, FailingLevel.words(), FailingLevel::of),
+            Optional.ofNullable(failOnGaps),
+            Optional.ofNullable(failOnIncomplete));
     ReportTargets targets = targets();
     boolean seesAll = !build.arrivesBeforeKotlin();
     Shared shared = analysis();
     BuildCheck check = shared.analysis();
     check.recordClassPaths(shared.fresh());
-    ReportOptions options =
-        new ReportOptions(
-            build.toolVersion(),
-            build.startFolder(),
-            ownLevel.orElse(check.settings().failOn()),
-            failOnGaps == null ? check.settings().failOnGaps() : failOnGaps);
+    check.get(new GoalOutput.Checked());
+    ReportOptions options = new ReportOptions(build.toolVersion(), build.startFolder());
+    boolean allInfos =
+        showInfos || gate.failOn().orElse(check.settings().failOn()).includes(Severity.INFO);
     List<ReportNotWritable> unwritten =
-        targets.write(check, options, file -> build.keep(file, getLog()));
+        targets.write(check, options, gate, file -> build.keep(file, getLog()));
     OutputStream console = StandardOutput.of(System.getProperties());
     if (seesAll) {
-      targets.print(check, options, console);
+      targets.print(check, options, gate, console);
     }
     LoggedEntries logged =
         new LoggedEntries(
             build.stateOfExecution("logged", new HashSet<>()),
             build.stateOfExecution("standIns", new HashMap<>()));
-    Transcript own = logged.takeNew(check.get(new GoalOutput.Findings(project.getId())));
+    Transcript own = logged.takeNew(check.get(new GoalOutput.Findings(project.getId(), gate)));
     boolean passed = false;
     try {
-      ModuleVerdict.requireReports(unwritten);
+      ReportTargets.requireAll(unwritten);
       build
-          .stateOfExecution(Gate.class, new Gate())
+          .stateOfExecution(PassedModules.class, new PassedModules())
           .pass(
               shared,
               new GoalOutput.Failure(
                   project.getId(),
-                  options,
-                  failOnIncomplete,
+                  gate,
+                  build.startFolder(),
                   targets.sarif(),
                   build.goalPrefix(),
-                  new BuildFailure.Mode(
-                      /* quiet= */ !getLog().isInfoEnabled(), build.failsFast())));
+                  build.failsFast()));
       passed = true;
     } finally {
       if (passed) {
-        ModuleLog.print(own, getLog(), listsAllInfos(options));
+        ModuleLog.print(own, getLog(), allInfos);
       } else {
         // Maven skips the modules that follow a failure.
         ModuleLog.printFailing(
             own,
             logged.takeNew(
-                check.get(new GoalOutput.AllFindings(/* withReasons= */ !build.failsFast()))),
+                check.get(new GoalOutput.AllFindings(gate, /* withReasons= */ !build.failsFast()))),
             getLog(),
-            listsAllInfos(options));
+            allInfos);
       }
       if (seesAll || !passed) {
         // A build that fails before its last Kotlin module has printed no report yet.
-        targets.print(check, options, console);
-        summarize(check, Optional.of(targets.sarif()).filter(any -> unwritten.isEmpty()), options);
+        targets.print(check, options, gate, console);
+        summarize(check, Optional.of(targets.sarif()).filter(any -> unwritten.isEmpty()), gate);
       }
     }
   }
 
-  private void summarize(BuildCheck check, Optional<Path> report, ReportOptions options)
+  private void summarize(BuildCheck check, Optional<Path> report, ModuleOptions gate)
       throws MojoExecutionException {
     if (check.lacksSummary()) {
       List<String> unchecked = build.installedUnchecked();
@@ -239,16 +238,11 @@ public final class CheckMojo extends GateMojo {
         new ProblemLog(getLog()).warn(INSTALLED_UNCHECKED.formatted(String.join(", ", unchecked)));
       }
       ModuleLog.print(
-          check.get(new GoalOutput.Summary(report, options.failOn(), build.goalPrefix())),
-          getLog());
+          check.get(new GoalOutput.Summary(report, gate, build.goalPrefix())), getLog());
       if (check.isReused()) {
         getLog().info(ResultCache.REUSED);
       }
     }
-  }
-
-  private boolean listsAllInfos(ReportOptions options) {
-    return showInfos || options.failOn().includes(Severity.INFO);
   }
 
   /** In an IDE, the goal neither writes reports nor fails on findings. */

@@ -45,7 +45,7 @@ public abstract class GateMojo extends AnalysisMojo {
 
   /**
    * Whether a baseline that needs pruning, as after a fix or a rename, fails the build. Defaults to
-   * the settings file, or else <code>false</code>.
+   * the settings file. Without it, only the entry of a fixed mistake fails.
    *
    * @since 0.1.0
    */

@@ -1,6 +1,6 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.reports.BuildFailure;
 import dev.eoslint.reports.ReportFormat;
@@ -10,8 +10,6 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 
 /**
  * Something that the goal logs, writes or fails with. Each is a record of all that it depends on
@@ -19,23 +17,30 @@ import org.apache.maven.plugin.MojoFailureException;
  */
 sealed interface GoalOutput extends Serializable {
 
-  void render(BuildAnalysis analysis, Transcript to) throws IOException, MojoExecutionException;
+  void render(BuildAnalysis analysis, Transcript to) throws IOException;
+
+  /** Nothing. Every check asks for it, so it shows that a result is in the cache. */
+  record Checked() implements GoalOutput {
+    @Override
+    public void render(BuildAnalysis analysis, Transcript to) {}
+  }
 
   /** A report on all modules, as one part. */
-  record ReportFile(ReportFormat format, ReportOptions options) implements GoalOutput {
+  record ReportFile(ReportFormat format, ReportOptions options, ModuleOptions gate)
+      implements GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) throws IOException {
-      format.report(options).write(analysis.reported(), to.newPart(format.word()));
+      format.report(options).write(gate.over(analysis.reported()), to.newPart(format.word()));
     }
   }
 
   /** The log of one module. */
-  record Findings(String module) implements GoalOutput {
+  record Findings(String module, ModuleOptions gate) implements GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) {
-      new ModuleLog(to, ModuleLog.PREFIX).write(analysis.reportedBy(module));
+      new ModuleLog(to, ModuleLog.PREFIX).write(gate.over(analysis.reportedBy(module)));
     }
   }
 
@@ -45,61 +50,48 @@ sealed interface GoalOutput extends Serializable {
    * @param withReasons false if Maven skips those modules, which explain their findings in the
    *     build that reaches them
    */
-  record AllFindings(boolean withReasons) implements GoalOutput {
+  record AllFindings(ModuleOptions gate, boolean withReasons) implements GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) {
       ModuleLog log = new ModuleLog(to, ModuleLog.PREFIX);
-      analysis.byModule().forEach(module -> log.write(module, withReasons));
+      analysis.byModule().forEach(module -> log.write(gate.over(module), withReasons));
     }
   }
 
   /** The lines that close the run. */
-  record Summary(Optional<Path> report, FailingLevel failOn, String goalPrefix)
+  record Summary(Optional<Path> report, ModuleOptions gate, String goalPrefix)
       implements GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) {
-      new ModuleLog(to, goalPrefix).close(analysis.reported(), analysis.elapsed(), report, failOn);
+      new ModuleLog(to, goalPrefix)
+          .close(gate.over(analysis.reported()), analysis.elapsed(), report);
     }
   }
 
   /** Why a module fails the build; nothing if it passes. */
   record Failure(
       String module,
-      ReportOptions options,
-      boolean failOnIncomplete,
+      ModuleOptions gate,
+      Path workingFolder,
       Path report,
       String goalPrefix,
-      BuildFailure.Mode mode)
+      boolean failFast)
       implements GoalOutput {
 
     static final String MESSAGE = "message";
 
     @Override
-    public void render(BuildAnalysis analysis, Transcript to) throws MojoExecutionException {
-      LintResult result = judged(analysis);
-      try {
-        new ModuleVerdict(result, options.failOn(), failOnIncomplete, options.failOnGaps())
-            .pronounce(() ->
-                BuildFailure.inMaven(result, options.failOn(), options.workingFolder())
-                    .message(report, analysis.reported(), mode));
-      } catch (MojoFailureException failure) {
-        to.add(MESSAGE, ModuleLog.withPrefix(String.valueOf(failure.getMessage()), goalPrefix));
-      }
-    }
-
-    /**
-     * Returns what the module reports, or what the build does if only stale baseline entries fail
-     * the module. They must not displace the new findings of the modules that Maven then skips.
-     */
-    private LintResult judged(BuildAnalysis analysis) {
-      LintResult own = analysis.reportedBy(module);
+    public void render(BuildAnalysis analysis, Transcript to) {
+      LintResult own = gate.over(analysis.reportedBy(module));
+      LintResult build = gate.over(analysis.reported());
+      // Stale entries must not displace the new findings of the modules that Maven then skips.
       boolean displaces =
-          !own.known().failingEntries().isEmpty()
-              && !options.failOn().isReachedBy(own)
-              && options.failOn().isReachedBy(analysis.reported());
-      return displaces ? analysis.reported() : own;
+          own.verdict() == Gate.Verdict.STALE_BASELINE && build.verdict() == Gate.Verdict.FINDINGS;
+      BuildFailure.inMaven(displaces ? build : own, workingFolder)
+          .message(report, build, failFast)
+          .ifPresent(message -> to.add(MESSAGE, ModuleLog.withPrefix(message, goalPrefix)));
     }
   }
 }

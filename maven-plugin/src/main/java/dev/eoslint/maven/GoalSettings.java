@@ -6,24 +6,21 @@ import dev.eoslint.reports.cache.Transcript;
 import java.io.Serializable;
 
 /** The settings that the goal needs before it can look for an earlier result. */
-record GoalSettings(FailingLevel failOn, boolean failOnGaps, boolean readLibraries)
-    implements Serializable {
+record GoalSettings(FailingLevel failOn, boolean readLibraries) implements Serializable {
 
   static GoalSettings of(LintSettings settings) {
-    return new GoalSettings(settings.failOn(), settings.failOnGaps(), settings.libraries().read());
+    return new GoalSettings(settings.gate().failOn(), settings.libraries().read());
   }
 
   static GoalSettings of(Transcript stored) {
     return new GoalSettings(
         FailingLevel.valueOf(stored.text("failOn").orElseThrow()),
-        Boolean.parseBoolean(stored.text("failOnGaps").orElseThrow()),
         Boolean.parseBoolean(stored.text("readLibraries").orElseThrow()));
   }
 
   Transcript toTranscript() {
     Transcript stored = new Transcript();
     stored.add("failOn", failOn.name());
-    stored.add("failOnGaps", Boolean.toString(failOnGaps));
     stored.add("readLibraries", Boolean.toString(readLibraries));
     return stored;
   }

@@ -89,9 +89,7 @@ public final class MapMojo extends AnalysisMojo {
     Map<Path, MapFormat> files = files(FileNames.resolve(result.root(), result.summary().home()));
     MavenConsoleLines lines = new MavenConsoleLines(result);
     result.failures().forEach(failure -> new ProblemLog(getLog()).warn(lines.of(failure)));
-    ReportOptions options =
-        new ReportOptions(
-            build.toolVersion(), build.startFolder(), analysis.failOn(), analysis.failOnGaps());
+    ReportOptions options = new ReportOptions(build.toolVersion(), build.startFolder());
     List<String> stale = new ArrayList<>();
     try {
       ByteArrayOutputStream table = new ByteArrayOutputStream();

@@ -1,10 +1,11 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.reports.MavenConsoleLines;
 import dev.eoslint.reports.Paragraph;
@@ -41,7 +42,7 @@ final class ModuleLog {
     COUNT_OF_FURTHER_INFOS,
     WARN,
     ERROR,
-    /** An error that an IDE would drop or misplace at its own level: see {@link ProblemLog}. */
+    /** What fails the build, if an IDE would drop it as an error: see {@link ProblemLog}. */
     ERROR_AS_WARNING
   }
 
@@ -92,16 +93,22 @@ final class ModuleLog {
     List<Finding> shown = lines.shownFindings();
     lines
         .messages(shown, withReasons)
-        .forEach(message -> addMessage(levelOf(message.heading(), lines), message, lines));
+        .forEach(message -> addMessage(message, lines, module.gate()));
     List<Finding> further = new ArrayList<>(module.inReadingOrder());
     further.removeAll(Set.copyOf(shown));
     lines
         .messages(further, withReasons)
-        .forEach(message -> addMessage(Level.FURTHER_INFO, message, lines));
+        .forEach(
+            message -> addMessage(Level.FURTHER_INFO, lines.of(message.heading()), message, lines));
     add(Level.ENTRY, "count of " + identityOf(module.unfolded()));
     lines.omittedInfos().ifPresent(line -> add(Level.COUNT_OF_FURTHER_INFOS, line));
     List<CoverageGap> gaps = lines.gapsToWarnOf();
-    gaps.forEach(gap -> addEntry(Level.WARN, lines.of(gap)));
+    Set<Site> faults =
+        module.gate().failingFaults(module).stream().map(Notice::site).collect(Collectors.toSet());
+    for (CoverageGap gap : gaps) {
+      boolean fails = module.gate().fails(gap) || faults.contains(gap.site());
+      addProblem(lines.of(gap), gap.site(), fails, lines);
+    }
     module.coverage().gaps().stream()
         .filter(gap -> !gaps.contains(gap))
         .forEach(gap -> addEntry(Level.DEBUG, lines.of(gap)));
@@ -109,20 +116,46 @@ final class ModuleLog {
     for (Notice notice : module.notices()) {
       if (notice.isProminent()
           || (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site()))) {
-        addEntry(Level.WARN, lines.of(notice));
+        addProblem(lines.of(notice), notice.site(), faults.contains(notice.site()), lines);
       } else {
         addEntry(Level.DEBUG, lines.of(notice));
       }
     }
   }
 
-  private void addMessage(Level level, MavenConsoleLines.Message message, MavenConsoleLines lines) {
-    add(Level.ENTRY, identityOf(message.members()));
+  /**
+   * Adds a message. One that fails the build is an error at a place in code where possible, since
+   * IntelliJ IDEA can open no other kind of line.
+   */
+  private void addMessage(MavenConsoleLines.Message message, MavenConsoleLines lines, Gate gate) {
     Finding heading = message.heading();
-    StringBuilder text =
-        new StringBuilder(
-                level == Level.ERROR_AS_WARNING ? lines.withSeverity(heading) : lines.of(heading))
-            .append('\n');
+    if (!gate.fails(heading) && heading.severity() != Severity.ERROR) {
+      Level level = heading.severity() == Severity.INFO ? Level.INFO : Level.WARN;
+      addMessage(level, lines.of(heading), message, lines);
+      return;
+    }
+    lines.errorHeadlines(message).stream()
+        .filter(each -> isLocated(each.text(), each.site(), lines))
+        .findFirst()
+        .ifPresentOrElse(
+            located -> addMessage(Level.ERROR, located.text(), message, lines),
+            () ->
+                addMessage(
+                    Level.ERROR_AS_WARNING,
+                    lines.loggedAs(Severity.WARNING, heading),
+                    message,
+                    lines));
+  }
+
+  private static boolean isLocated(String text, Site site, MavenConsoleLines lines) {
+    String headline = text.lines().findFirst().orElse("");
+    return lines.fileOf(site).filter(file -> ProblemLog.locates(headline, file)).isPresent();
+  }
+
+  private void addMessage(
+      Level level, String headline, MavenConsoleLines.Message message, MavenConsoleLines lines) {
+    add(Level.ENTRY, identityOf(message.members()));
+    StringBuilder text = new StringBuilder(headline).append('\n');
     for (Paragraph paragraph : message.body()) {
       text.append(paragraph.text());
       if (!paragraph.standIn().equals(paragraph.text())) {
@@ -145,6 +178,10 @@ final class ModuleLog {
     return parts.stream()
         .map(part -> part.site() + " " + part.severity() + " " + part.rule())
         .collect(Collectors.joining("\n"));
+  }
+
+  private void addProblem(String line, Site site, boolean fails, MavenConsoleLines lines) {
+    addEntry(fails && isLocated(line, site, lines) ? Level.ERROR : Level.WARN, line);
   }
 
   private void addEntry(Level level, String line) {
@@ -195,7 +232,7 @@ final class ModuleLog {
    * @param elapsed how long the run took
    * @param report where the report lies; empty when it could not be written
    */
-  void close(LintResult build, Duration elapsed, Optional<Path> report, FailingLevel failOn) {
+  void close(LintResult build, Duration elapsed, Optional<Path> report) {
     MavenConsoleLines lines = new MavenConsoleLines(build);
     List<Notice> stale = build.known().entriesToPrune();
     lines.staleEntries().forEach(line -> add(Level.WARN, line));
@@ -205,10 +242,10 @@ final class ModuleLog {
     lines.mainCheckItems().forEach(this::advise);
     lines.advisoryGaps().forEach(this::advise);
     lines.mainCheckCounts().ifPresent(this::advise);
-    advise(lines.summary(Optional.of(elapsed), failOn));
+    advise(lines.summary(Optional.of(elapsed)));
     List<String> next =
         Stream.concat(
-                lines.fixable(failOn).stream(),
+                lines.fixable().stream(),
                 report.map(file -> Printable.lines("Report: " + file)).stream())
             .toList();
     if (!build.findings().isEmpty() && !next.isEmpty()) {
@@ -223,20 +260,6 @@ final class ModuleLog {
   /** Returns advice with the goals named as this build can call them. */
   static String withPrefix(String line, String prefix) {
     return line.replace("mvn " + PREFIX + ":", "mvn " + prefix + ":");
-  }
-
-  private static Level levelOf(Finding finding, MavenConsoleLines lines) {
-    return switch (finding.severity()) {
-      case ERROR ->
-          lines
-                  .fileOf(finding.site())
-                  .filter(file -> ProblemLog.locates(lines.of(finding), file))
-                  .isPresent()
-              ? Level.ERROR
-              : Level.ERROR_AS_WARNING;
-      case WARNING -> Level.WARN;
-      case INFO -> Level.INFO;
-    };
   }
 
   private void add(Level level, String line) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -72,14 +73,15 @@ final class ReportTargets {
    * @param written gets each file that this call has written
    * @return why files could not be written; the others are complete
    */
-  List<ReportNotWritable> write(BuildCheck check, ReportOptions options, Consumer<Path> written)
+  List<ReportNotWritable> write(
+      BuildCheck check, ReportOptions options, ModuleOptions gate, Consumer<Path> written)
       throws MojoExecutionException {
     List<ReportNotWritable> failures = new ArrayList<>();
     for (Map.Entry<Path, ReportFormat> target : files.entrySet()) {
       Path file = target.getKey();
       if (check.lacksReport(file)) {
         try {
-          ReportFiles.write(file, report(check, target.getValue(), options)::writeTo);
+          ReportFiles.write(file, report(check, target.getValue(), options, gate)::writeTo);
           written.accept(file);
         } catch (ReportNotWritable failure) {
           failures.add(failure);
@@ -89,15 +91,24 @@ final class ReportTargets {
     return failures;
   }
 
+  /** Ends the build if reports could not be written. That is told rather than any verdict. */
+  static void requireAll(List<ReportNotWritable> unwritten) throws MojoExecutionException {
+    if (!unwritten.isEmpty()) {
+      throw new MojoExecutionException(
+          unwritten.stream().map(Throwable::getMessage).collect(Collectors.joining("\n")),
+          unwritten.get(0));
+    }
+  }
+
   /** Prints the reports that go to the console too, unless another module has. */
-  void print(BuildCheck check, ReportOptions options, OutputStream console)
+  void print(BuildCheck check, ReportOptions options, ModuleOptions gate, OutputStream console)
       throws MojoExecutionException {
     for (Map.Entry<Path, ReportFormat> target : files.entrySet()) {
       if (printed.contains(target.getKey()) && check.lacksPrintout(target.getKey())) {
         try {
           // Maven may have left an escape sequence at the start of the line.
           console.write('\n');
-          report(check, target.getValue(), options).writeTo(console);
+          report(check, target.getValue(), options, gate).writeTo(console);
           console.flush();
         } catch (IOException failure) {
           throw new MojoExecutionException(
@@ -110,8 +121,9 @@ final class ReportTargets {
   }
 
   private static Transcript.Part report(
-      BuildCheck check, ReportFormat format, ReportOptions options) throws MojoExecutionException {
-    return check.get(new GoalOutput.ReportFile(format, options)).parts().get(0);
+      BuildCheck check, ReportFormat format, ReportOptions options, ModuleOptions gate)
+      throws MojoExecutionException {
+    return check.get(new GoalOutput.ReportFile(format, options, gate)).parts().get(0);
   }
 
   private void addChoice(String choice) throws MojoExecutionException {

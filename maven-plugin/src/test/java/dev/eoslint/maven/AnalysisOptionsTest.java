@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LibrarySettings;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleSelection;
@@ -85,13 +86,11 @@ final class AnalysisOptionsTest {
                   Optional.of(on),
                   Optional.empty())
               .forGate(Optional.empty(), Optional.of(on));
-      assertThat(
-              options
-                  .over(LintSettings.defaults().withFailOnStaleBaseline(!on))
-                  .failOnStaleBaseline())
-          .isEqualTo(on);
-      assertThat(options.over(LintSettings.defaults().withFailOnUnchecked(!on)).failOnUnchecked())
-          .isEqualTo(on);
+      LintSettings inFile =
+          LintSettings.defaults()
+              .withGate(gate -> gate.withFailOnStaleBaseline(!on).withFailOnUnchecked(!on));
+      assertThat(options.over(inFile).gate())
+          .isEqualTo(Gate.DEFAULT.withFailOnStaleBaseline(on).withFailOnUnchecked(on));
     }
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.eoslint.analyzer.check.Comparison;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.maven.Messages.Collected;
 import dev.eoslint.maven.Messages.Order;
 import dev.eoslint.reports.ReportFormat;
@@ -42,7 +41,7 @@ final class AnalysisProcessTest {
         }
       }
       """;
-  private static final GoalOutput FINDINGS = new GoalOutput.Findings("shop");
+  private static final GoalOutput FINDINGS = new GoalOutput.Findings("shop", Results.NO_OPTIONS);
 
   @TempDir private Path root;
   @TempDir private Path cacheFolder;
@@ -71,7 +70,7 @@ final class AnalysisProcessTest {
     EarlyAnalysis early = new EarlyAnalysis(job, start(job, "-Xlog:gc"));
     GoalOutput report =
         new GoalOutput.ReportFile(
-            ReportFormat.SARIF, new ReportOptions("1", root, FailingLevel.WARNING, false));
+            ReportFormat.SARIF, new ReportOptions("1", root), Results.NO_OPTIONS);
 
     Outputs forked = early.collect(job, log).orElseThrow();
 

@@ -122,7 +122,7 @@ final class AnalyzerTest {
     BuildAnalysis analysis = analyze("pricing", Optional.empty());
 
     assertThat(analysis.reported().findings()).isEmpty();
-    assertThat(analysis.failOn()).isEqualTo(FailingLevel.NEVER);
+    assertThat(analysis.whole().gate().failOn()).isEqualTo(FailingLevel.NEVER);
   }
 
   @Test

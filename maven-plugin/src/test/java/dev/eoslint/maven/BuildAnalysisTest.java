@@ -9,18 +9,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.maven.BuildModule.Role;
-import dev.eoslint.reports.BuildFailure;
-import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +51,7 @@ final class BuildAnalysisTest {
                 finding("unbuilt/C.java", Severity.ERROR)),
             List.of(
                 incomplete("."), incomplete("billing/Broken.java"), incomplete("unbuilt/D.java")));
-    analysis = new BuildAnalysis(result, reactor, LintSettings.defaults(), Duration.ZERO);
+    analysis = new BuildAnalysis(result, reactor, Duration.ZERO);
     check = Results.check(result, reactor);
   }
 
@@ -90,16 +89,29 @@ final class BuildAnalysisTest {
   void failingModuleLogsForThoseAfterItOnce() throws MojoExecutionException {
     RecordingLog log = new RecordingLog();
     LoggedEntries logged = new LoggedEntries(new HashSet<>(), new HashMap<>());
-    assertThat(logged.takeNew(check.get(new GoalOutput.Findings("orders"))).parts()).isNotEmpty();
+    assertThat(
+            logged
+                .takeNew(check.get(new GoalOutput.Findings("orders", Results.NO_OPTIONS)))
+                .parts())
+        .isNotEmpty();
 
     ModuleLog.printFailing(
-        new Transcript(), logged.takeNew(check.get(new GoalOutput.AllFindings(true))), log, false);
+        new Transcript(),
+        logged.takeNew(check.get(new GoalOutput.AllFindings(Results.NO_OPTIONS, true))),
+        log,
+        false);
 
     assertThat(String.join("\n", log.lines()))
         .contains("In other modules:", "B.java")
         .doesNotContain("A.java", "C.java");
-    assertThat(logged.takeNew(check.get(new GoalOutput.Findings("billing"))).parts()).isEmpty();
-    assertThat(logged.takeNew(check.get(new GoalOutput.AllFindings(true))).parts()).isEmpty();
+    assertThat(
+            logged
+                .takeNew(check.get(new GoalOutput.Findings("billing", Results.NO_OPTIONS)))
+                .parts())
+        .isEmpty();
+    assertThat(
+            logged.takeNew(check.get(new GoalOutput.AllFindings(Results.NO_OPTIONS, true))).parts())
+        .isEmpty();
   }
 
   @Test
@@ -111,7 +123,7 @@ final class BuildAnalysisTest {
   void failureCountsItsOwnFindingsApartFromThoseOfOtherModules() {
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(() ->
-            new Gate()
+            new PassedModules()
                 .pass(
                     new SharedAnalyses.Shared(check, true),
                     verdictOf("orders", FailingLevel.WARNING)))
@@ -122,7 +134,7 @@ final class BuildAnalysisTest {
 
   @Test
   void findingThatOnlyALaterAnalysisMakesStopsTheBuild() throws Exception {
-    Gate gate = new Gate();
+    PassedModules gate = new PassedModules();
     BuildCheck beforeKotlin =
         Results.check(result(root, List.of(), List.of()), TestBuilds.reactor(List.of()));
     gate.pass(
@@ -141,7 +153,14 @@ final class BuildAnalysisTest {
     BuildCheck withStaleEntry =
         Results.check(
             result(root, List.of(finding("billing/B.java", Severity.ERROR)), List.of())
-                .withKnown(new KnownFindings(List.of(), List.of(), stale, List.of(), true), stale),
+                .withKnown(
+                    new KnownFindings(
+                        List.of(),
+                        List.of(),
+                        stale,
+                        List.of(),
+                        Map.of(stale.getFirst(), Severity.ERROR)),
+                    stale),
             TestBuilds.reactor(
                 List.of(
                     TestBuilds.module("parent", root, Role.REPORTS),
@@ -149,20 +168,20 @@ final class BuildAnalysisTest {
 
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(() ->
-            new Gate()
+            new PassedModules()
                 .pass(
                     new SharedAnalyses.Shared(withStaleEntry, true),
                     verdictOf("parent", FailingLevel.WARNING)))
-        .withMessageMatching("(?s)eoslint found 1 error.*B.java:1: error.*needs pruning.*");
+        .withMessageMatching("(?s)eoslint found 1 error.*B.java:1: error.*mistake that is fixed.*");
   }
 
   private GoalOutput.Failure verdictOf(String module, FailingLevel failOn) {
     return new GoalOutput.Failure(
         module,
-        new ReportOptions("1.0", root, failOn, false),
-        false,
+        new ModuleOptions(Optional.of(failOn), Optional.empty(), Optional.empty()),
+        root,
         root.resolve("eoslint.sarif"),
         ModuleLog.PREFIX,
-        BuildFailure.Mode.USUAL);
+        /* failFast= */ true);
   }
 }

@@ -79,7 +79,7 @@ final class CheckInputsTest {
     last.note(job);
     BuildCheck check =
         job.checkWith(job.localOutputs(job.runIn(results), new RunProgress(() -> 0), line -> {}));
-    check.get(new GoalOutput.Findings("shop"));
+    check.get(new GoalOutput.Checked());
     return check;
   }
 
@@ -143,7 +143,7 @@ final class CheckInputsTest {
         };
 
     assertMissThenHit();
-    assertThat(build().settings()).isEqualTo(new GoalSettings(FailingLevel.INFO, true, false));
+    assertThat(build().settings()).isEqualTo(new GoalSettings(FailingLevel.INFO, false));
   }
 
   @Test
@@ -153,7 +153,7 @@ final class CheckInputsTest {
     Transcript report =
         check.get(
             new GoalOutput.ReportFile(
-                ReportFormat.JUNIT, new ReportOptions("1", root, FailingLevel.ERROR, false)));
+                ReportFormat.JUNIT, new ReportOptions("1", root), Results.NO_OPTIONS));
 
     assertThat(report.parts().get(0).text()).contains("<testsuite");
     assertThat(check.isReused()).isFalse();

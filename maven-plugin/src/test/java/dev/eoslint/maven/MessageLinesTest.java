@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
-import dev.eoslint.reports.BuildFailure;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,7 +72,7 @@ final class MessageLinesTest {
             Stream.of(GoalOutput.class, RemoteFailure.class));
 
     assertThat(messages.flatMap(MessageLinesTest::typesIn))
-        .contains(KafkaVersion.class, BuildFailure.Mode.class)
+        .contains(KafkaVersion.class, ModuleOptions.class)
         .filteredOn(type -> !type.isPrimitive() && !Serializable.class.isAssignableFrom(type))
         .containsOnly(Optional.class, Path.class, List.class, Map.class);
   }

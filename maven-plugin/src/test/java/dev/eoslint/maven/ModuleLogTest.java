@@ -29,6 +29,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ModuleLogTest {
 
@@ -36,23 +38,49 @@ final class ModuleLogTest {
 
   private final Transcript transcript = new Transcript();
 
-  @Test
-  void levelFollowsTheSeverity() {
+  @ParameterizedTest
+  @CsvSource({"WARNING, '[ERROR] ', 'warning: '", "ERROR, '[WARNING] ', ''"})
+  void warningIsLoggedAsAnErrorIfItFailsTheBuild(FailingLevel failOn, String level, String label) {
+    List<Finding> findings =
+        List.of(
+            finding("A.java", Severity.ERROR),
+            finding("B.java", Severity.WARNING),
+            finding("C.java", Severity.INFO));
+
     new ModuleLog(transcript, ModuleLog.PREFIX)
-        .write(
-            result(
-                root,
-                List.of(
-                    finding("A.java", Severity.ERROR),
-                    finding("B.java", Severity.WARNING),
-                    finding("C.java", Severity.INFO)),
-                List.of()));
+        .write(result(root, findings, List.of()).withGate(gate -> gate.withFailOn(failOn)));
 
     assertThat(logged())
         .containsExactly(
             "[ERROR] " + root.resolve("A.java") + ":[1,1] a-rule: Something is wrong here.",
-            "[WARNING] " + root.resolve("B.java") + ":[1,1] a-rule: Something is wrong here.",
+            level + root.resolve("B.java") + ":[1,1] " + label + "a-rule: Something is wrong here.",
             "[INFO] " + root.resolve("C.java") + ":[1,1] a-rule: Something is wrong here.");
+  }
+
+  @Test
+  void settingThatFailsTheBuildIsLoggedAtItsClient() {
+    Finding setting =
+        new Finding(
+            "a-rule",
+            Severity.WARNING,
+            Confidence.HIGH,
+            "It is true.",
+            Site.startOf("application.yml"),
+            List.of(new RelatedSite(new Site("A.java", 7, 3, 7, 9), "the consumer")),
+            List.of());
+    RecordingLog log = new RecordingLog();
+
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, List.of(setting), List.of()));
+    ModuleLog.print(transcript, log);
+
+    assertThat(textOf(log))
+        .startsWith(
+            "[ERROR] "
+                + root.resolve("A.java")
+                + ":[7,3] warning: a-rule: application.yml: It is true.",
+            "          in: " + root.resolve("application.yml") + ":[1,1]");
+    assertThat(IntelliJBuildTree.of(log))
+        .containsExactly(new IntelliJBuildTree.ErrorNode(root.resolve("A.java").toString()));
   }
 
   @Test
@@ -130,9 +158,9 @@ final class ModuleLogTest {
         .write(Results.withGapIn("A.java", result(root, List.of(), List.of(incomplete("A.java")))));
 
     assertThat(logged())
-        .filteredOn(line -> line.startsWith("[WARNING]"))
+        .filteredOn(line -> !line.startsWith("[DEBUG]"))
         .containsExactly(
-            "[WARNING] "
+            "[ERROR] "
                 + root.resolve("A.java")
                 + ":[1,1] coverage gap (unreadable-file): It cannot be parsed. Fix: Correct it.");
   }
@@ -167,7 +195,7 @@ final class ModuleLogTest {
 
     assertThat(logged())
         .containsExactly(
-            "[WARNING] " + root.resolve("A.java") + ":[1,1] It cannot be parsed.",
+            "[ERROR] " + root.resolve("A.java") + ":[1,1] It cannot be parsed.",
             "[DEBUG] " + root.resolve("B.java") + ":[1,1] It is not UTF-8.");
   }
 
@@ -193,7 +221,7 @@ final class ModuleLogTest {
   }
 
   @Test
-  void stepsFollowTheirFindingAtItsLevel() {
+  void stepsFollowTheirFinding() {
     Finding finding =
         TestResults.finding(
             "a-rule",
@@ -214,8 +242,8 @@ final class ModuleLogTest {
 
     assertThat(logged().subList(1, 3))
         .containsExactly(
-            "[WARNING]   how: 1. the POST fails (B.java:1)",
-            "[WARNING]        2. the charge never happens (line 1)");
+            "          how: 1. the POST fails (B.java:1)",
+            "               2. the charge never happens (line 1)");
   }
 
   @Test
@@ -247,8 +275,7 @@ final class ModuleLogTest {
         .close(
             result(root, List.of(finding("A.java", Severity.ERROR)), List.of()),
             Duration.ZERO,
-            Optional.empty(),
-            FailingLevel.WARNING);
+            Optional.empty());
 
     assertThat(logged())
         .hasSize(2)
@@ -271,7 +298,9 @@ final class ModuleLogTest {
     for (String file : List.of("A.java", "B.java")) {
       Transcript module = new Transcript();
       new ModuleLog(module, ModuleLog.PREFIX)
-          .write(result(root, List.of(withRemedy(file)), List.of()));
+          .write(
+              result(root, List.of(withRemedy(file)), List.of())
+                  .withGate(gate -> gate.withFailOn(FailingLevel.ERROR)));
       ModuleLog.print(logged.takeNew(module), log);
     }
 
@@ -297,8 +326,8 @@ final class ModuleLogTest {
 
     assertThat(logged())
         .startsWith(
-            "[WARNING] " + root.resolve("L.java") + ":[1,1] a-rule: It has no check.",
-            "[WARNING]   at: A.java:1, B.java:1, C.java:1, D.java:1 and 1 more (-X lists all)")
+            "[ERROR] " + root.resolve("L.java") + ":[1,1] warning: a-rule: It has no check.",
+            "          at: A.java:1, B.java:1, C.java:1, D.java:1 and 1 more (-X lists all)")
         .contains("[DEBUG] " + root.resolve("E.java") + ":[1,1] a-rule: It repeats.");
   }
 
@@ -334,8 +363,7 @@ final class ModuleLogTest {
   }
 
   private void close(LintResult result, Optional<Path> report) {
-    new ModuleLog(transcript, ModuleLog.PREFIX)
-        .close(result, Duration.ofMillis(1500), report, FailingLevel.WARNING);
+    new ModuleLog(transcript, ModuleLog.PREFIX).close(result, Duration.ofMillis(1500), report);
   }
 
   private List<String> logged() {

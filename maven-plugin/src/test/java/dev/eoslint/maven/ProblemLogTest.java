@@ -5,7 +5,6 @@ import static dev.eoslint.maven.Results.incomplete;
 import static dev.eoslint.maven.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -52,8 +51,8 @@ final class ProblemLogTest {
             error("A.kt"),
             warning("A.yml", "error: " + HEADLINE),
             warning("A.properties", "error: " + HEADLINE),
-            warning("B.java", HEADLINE),
-            warning("B.kt", HEADLINE),
+            error("B.java"),
+            error("B.kt"),
             warning("B.yml", HEADLINE),
             warning("B.properties", HEADLINE));
   }
@@ -70,10 +69,9 @@ final class ProblemLogTest {
   }
 
   @Test
-  void detailsOfAnErrorInSettingsAreInsideItsNode() {
+  void errorInSettingsOpensTheCodeThatItNames() {
     assertThat(treeOf(errorIn("a.yml", "It is wrong.", place("B.java", "begins"))))
-        .containsExactly(
-            warning("a.yml", "error: a-rule: It is wrong.", "  see: begins (B.java:1)"));
+        .containsExactly(error("B.java"));
   }
 
   @ParameterizedTest
@@ -105,27 +103,29 @@ final class ProblemLogTest {
 
     assertThat(treeOf(Results.withGapIn("b.yml", result)))
         .containsExactly(
-            warning("A.java", HEADLINE),
+            error("A.java"),
             warning(
                 "b.yml", "coverage gap (unreadable-file): It cannot be parsed. Fix: Correct it."),
-            warning("C.java", "It cannot be parsed."));
+            error("C.java"));
   }
 
   @Test
   void warningOfMavenDoesNotSwallowTheFirstFinding() {
     log.warn("A POM is missing.");
 
-    assertThat(treeOf(finding("A.java", Severity.WARNING))).endsWith(warning("A.java", HEADLINE));
+    assertThat(treeOf(finding("a.yml", Severity.WARNING))).endsWith(warning("a.yml", HEADLINE));
   }
 
   @Test
-  void quietBuildStillLogsAnErrorInSettings() {
+  void quietBuildStillLogsWhatFailsInSettings() {
     log = RecordingLog.quiet();
 
     treeOf(finding("a.yml", Severity.ERROR), finding("b.yml", Severity.WARNING));
 
     assertThat(log.lines())
-        .containsExactly("[ERROR] " + root.resolve("a.yml") + ":[1,1] error: " + HEADLINE);
+        .containsExactly(
+            "[ERROR] " + root.resolve("a.yml") + ":[1,1] error: " + HEADLINE,
+            "[ERROR] " + root.resolve("b.yml") + ":[1,1] " + HEADLINE);
   }
 
   private List<Node> treeOf(Finding... findings) {
@@ -136,7 +136,7 @@ final class ProblemLogTest {
     Transcript transcript = new Transcript();
     ModuleLog module = new ModuleLog(transcript, ModuleLog.PREFIX);
     module.write(result);
-    module.close(result, Duration.ZERO, Optional.of(root), FailingLevel.WARNING);
+    module.close(result, Duration.ZERO, Optional.of(root));
     ModuleLog.print(transcript, log);
     return IntelliJBuildTree.of(log);
   }

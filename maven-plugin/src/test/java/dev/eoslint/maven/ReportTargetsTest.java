@@ -1,10 +1,13 @@
 package dev.eoslint.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.reports.ReportFiles;
+import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,14 +30,14 @@ final class ReportTargetsTest {
         Results.check(
             Results.result(root, List.of(Results.finding("A.java", Severity.ERROR)), List.of()),
             TestBuilds.reactor(List.of(TestBuilds.module("shop", root, BuildModule.Role.REPORTS))));
-    ReportOptions options = new ReportOptions("0.1.0", root, FailingLevel.ERROR, false);
+    ReportOptions options = new ReportOptions("0.1.0", root);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ReportTargets targets = targets("github", " junit", "", "sarif", "gitlab=quality.json");
 
-    assertThat(targets.write(analysis, options, file -> {})).isEmpty();
-    targets.print(analysis, options, out);
-    assertThat(targets.write(analysis, options, file -> {})).isEmpty();
-    targets.print(analysis, options, out);
+    assertThat(targets.write(analysis, options, Results.NO_OPTIONS, file -> {})).isEmpty();
+    targets.print(analysis, options, Results.NO_OPTIONS, out);
+    assertThat(targets.write(analysis, options, Results.NO_OPTIONS, file -> {})).isEmpty();
+    targets.print(analysis, options, Results.NO_OPTIONS, out);
 
     assertThat(out.toString(StandardCharsets.UTF_8)).containsOnlyOnce("\n::error file=A.java,");
     assertThat(root.resolve("target/eoslint.sarif")).content().contains("ruleId");
@@ -51,5 +54,16 @@ final class ReportTargetsTest {
   void refusesTwoFormatsInOneFile() {
     assertThatThrownBy(() -> targets("junit=a.xml", "checkstyle=a.xml"))
         .hasMessageContaining("The junit and checkstyle reports both go to");
+  }
+
+  @Test
+  void missingReportEndsTheBuild() {
+    ReportNotWritable unwritable =
+        catchThrowableOfType(
+            ReportNotWritable.class, () -> ReportFiles.write(root, out -> out.write(1)));
+
+    assertThatExceptionOfType(MojoExecutionException.class)
+        .isThrownBy(() -> ReportTargets.requireAll(List.of(unwritable)))
+        .withMessage("The report '%s' cannot be written: it is a folder.".formatted(root));
   }
 }

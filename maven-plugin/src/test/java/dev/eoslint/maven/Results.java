@@ -25,6 +25,9 @@ import java.util.Optional;
 /** Makes results of runs. */
 final class Results {
 
+  static final ModuleOptions NO_OPTIONS =
+      new ModuleOptions(Optional.empty(), Optional.empty(), Optional.empty());
+
   private Results() {}
 
   static Finding finding(String file, Severity severity) {
@@ -129,7 +132,6 @@ final class Results {
         GoalSettings.of(settings),
         List.of(),
         new LocalOutputs(
-            ResultCache.OFF.run(),
-            () -> new BuildAnalysis(result, reactor, settings, Duration.ZERO)));
+            ResultCache.OFF.run(), () -> new BuildAnalysis(result, reactor, Duration.ZERO)));
   }
 }

@@ -1,7 +1,6 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
 import dev.eoslint.analyzer.model.Site;
@@ -9,7 +8,6 @@ import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.path.FileNames;
-import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,59 +17,86 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The last lines of a build that fails on findings: how many there are, their causes, and what to
- * do next.
- */
+/** The last lines of a build that fails: the causes, and what to do next. */
 public final class BuildFailure {
 
   private static final String ABOUT_SUPPRESSIONS = "suppressions";
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:-]+");
 
-  /**
-   * How the build runs.
-   *
-   * @param quiet whether the log hides findings, so that the message must name all that fail, with
-   *     their fixes
-   * @param failFast whether the first failure ends the build. Its first line is then all that a CI
-   *     server may show, and so also counts the findings of the other modules
-   */
-  public record Mode(boolean quiet, boolean failFast) implements Serializable {
-    /** A build without options. */
-    public static final Mode USUAL = new Mode(false, true);
-  }
-
   private final LintResult result;
-  private final FailingLevel failOn;
   private final Path workingFolder;
   private final Commands commands;
 
-  private BuildFailure(
-      LintResult result, FailingLevel failOn, Path workingFolder, Commands commands) {
+  private BuildFailure(LintResult result, Path workingFolder, Commands commands) {
     this.result = result;
-    this.failOn = failOn;
     this.workingFolder = workingFolder;
     this.commands = commands;
   }
 
   /** Returns a failure that advises Maven's goals, with paths from {@code workingFolder}. */
-  public static BuildFailure inMaven(LintResult result, FailingLevel failOn, Path workingFolder) {
-    return new BuildFailure(result, failOn, workingFolder, Commands.MAVEN);
+  public static BuildFailure inMaven(LintResult result, Path workingFolder) {
+    return new BuildFailure(result, workingFolder, Commands.MAVEN);
   }
 
   /** Returns a failure that advises Gradle's tasks, with paths from {@code workingFolder}. */
-  public static BuildFailure inGradle(LintResult result, FailingLevel failOn, Path workingFolder) {
-    return new BuildFailure(result, failOn, workingFolder, Commands.GRADLE);
+  public static BuildFailure inGradle(LintResult result, Path workingFolder) {
+    return new BuildFailure(result, workingFolder, Commands.GRADLE);
   }
 
-  /** Returns several lines, of which one names the {@code report}. */
-  public String message(Path report) {
-    return message(report, result, Mode.USUAL);
+  /** Returns why the build fails, in several lines; empty if it passes. */
+  public Optional<String> message(Path report) {
+    return message(report, result, /* failFast= */ true);
   }
 
-  /** Returns the failure of one module of a {@code build}. */
-  public String message(Path report, LintResult build, Mode mode) {
-    FailingCauses causes = FailingCauses.of(result, failOn);
+  /**
+   * Returns the same for one module of a {@code build}.
+   *
+   * @param failFast whether the first failure ends the build. Its first line is then all that a CI
+   *     server may show, and so also counts the findings of the other modules
+   */
+  public Optional<String> message(Path report, LintResult build, boolean failFast) {
+    List<String> lines =
+        switch (result.verdict()) {
+          case INCOMPLETE -> ofFaults();
+          case FINDINGS -> ofFindings(report, build, failFast);
+          case GAPS -> ofGaps();
+          case STALE_BASELINE -> ofStaleEntries();
+          case PASSED -> List.of();
+        };
+    return lines.stream().map(Printable::oneLine).reduce((upper, lower) -> upper + "\n" + lower);
+  }
+
+  private List<String> ofFaults() {
+    List<String> lines =
+        new ArrayList<>(List.of("The analysis is incomplete, so findings may be missing:"));
+    result
+        .gate()
+        .failingFaults(result)
+        .forEach(fault -> lines.add(line(fault.site(), fault.message())));
+    lines.add("Fix or exclude these files. To pass without them, set 'failOnIncomplete' to false.");
+    return lines;
+  }
+
+  private List<String> ofGaps() {
+    List<String> lines =
+        new ArrayList<>(List.of("eoslint could not check everything, and 'failOnGaps' is set:"));
+    result.coverage().gaps().stream()
+        .filter(result.gate()::fails)
+        .forEach(gap -> lines.add(line(gap.site(), Wording.of(gap))));
+    return lines;
+  }
+
+  private List<String> ofStaleEntries() {
+    StaleEntries stale = new StaleEntries(result.failingEntries());
+    List<String> lines = new ArrayList<>(List.of(StaleEntries.headingFor(result.gate())));
+    stale.shown().forEach(entry -> lines.add("  " + entry.message()));
+    stale.countOfOmitted().ifPresent(count -> lines.add("  " + count));
+    lines.add(StaleEntries.advice(commands));
+    return lines;
+  }
+
+  private List<String> ofFindings(Path report, LintResult build, boolean failFast) {
+    FailingCauses causes = FailingCauses.of(result);
     List<Finding> failing =
         causes.groups().stream().flatMap(cause -> cause.members().stream()).toList();
     Optional<String> others = ofOtherModules(build);
@@ -80,15 +105,12 @@ public final class BuildFailure {
         "eoslint found %s, and 'failOn' is '%s'%s:"
             .formatted(
                 String.join(", ", MessageCounts.byCause(result).phrases()),
-                failOn.word(),
-                others
-                    .filter(any -> mode.failFast())
-                    .map(". %s In this module"::formatted)
-                    .orElse("")));
-    lines.addAll(mode.quiet() ? withFixes(causes) : causes.lines(this::line));
-    others.filter(any -> !mode.failFast()).ifPresent(lines::add);
-    if (!build.known().failingEntries().isEmpty()) {
-      lines.add(StaleBaselineFailure.HEADING + " " + StaleBaselineFailure.advice(commands));
+                result.gate().failOn().word(),
+                others.filter(any -> failFast).map(". %s In this module"::formatted).orElse("")));
+    lines.addAll(causes.lines(this::line));
+    others.filter(any -> !failFast).ifPresent(lines::add);
+    if (!build.failingEntries().isEmpty()) {
+      lines.add(StaleEntries.headingFor(build.gate()) + " " + StaleEntries.advice(commands));
     }
     lines.add(
         "The report '%s' has the details.".formatted(report)
@@ -101,7 +123,11 @@ public final class BuildFailure {
             lines.add("To see why a line is reported: " + commands.whyPrefix() + argument(site)));
     lines.addAll(DeepStack.call(() -> suppressions(failing)));
     lines.add("To accept all current findings, and fail only on new ones: " + commands.baseline());
-    return lines.stream().map(Printable::oneLine).collect(Collectors.joining("\n"));
+    return lines;
+  }
+
+  private String line(Site site, String text) {
+    return "  %s: %s".formatted(placeOf(site), text);
   }
 
   private Optional<String> ofOtherModules(LintResult build) {
@@ -123,25 +149,6 @@ public final class BuildFailure {
             cause.message(),
             cause.first().rule(),
             cause.countOfPlaces().map(", "::concat).orElse(""));
-  }
-
-  private List<String> withFixes(FailingCauses causes) {
-    List<String> lines = new ArrayList<>();
-    for (FindingGroup cause : causes.groups()) {
-      lines.add(line(cause));
-      for (FindingGroup.SharedFix fix : cause.fixes()) {
-        String scope =
-            cause.members().size() > 1 && cause.review().isEmpty()
-                ? cause.scopeOf(fix.members()) + " "
-                : "";
-        lines.add("    fix: " + scope + fix.text());
-        fix.snippet()
-            .map(FixCode::indented)
-            .orElse(List.of())
-            .forEach(line -> lines.add("  " + line));
-      }
-    }
-    return lines;
   }
 
   /** The fix of an info elsewhere would not make the build pass. */

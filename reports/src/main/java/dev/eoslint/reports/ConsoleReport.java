@@ -171,7 +171,7 @@ public final class ConsoleReport implements Report {
     }
 
     void print(Predicate<Finding> isNew) throws IOException {
-      boolean infosFail = result.summary().failOn().includes(Severity.INFO);
+      boolean infosFail = result.gate().failOn().includes(Severity.INFO);
       ShownFindings shown = new ShownFindings(result, allInfos || infosFail);
       List<Finding> fresh = shown.list().stream().filter(isNew).toList();
       printFindings(fresh);
@@ -198,8 +198,7 @@ public final class ConsoleReport implements Report {
       rest.write(SummaryLine.ofFixes(result, commands).map(line -> line + "\n").orElse(""));
       MessageCounts counts =
           isByPlace() ? MessageCounts.byFinding(result) : MessageCounts.byCause(result);
-      rest.write(
-          SummaryLine.of(result, counts, elapsed, commands, result.summary().failOn()) + "\n");
+      rest.write(SummaryLine.of(result, counts, elapsed, commands) + "\n");
       rest.flush();
     }
 
@@ -231,7 +230,7 @@ public final class ConsoleReport implements Report {
       if (style == ConsoleStyle.PLAIN || commands.equals(Commands.GRADLE)) {
         return;
       }
-      FailingCauses causes = FailingCauses.of(result, result.summary().failOn());
+      FailingCauses causes = FailingCauses.of(result);
       boolean inSight =
           FindingGroup.of(result.findings(), sources).size() == 1 && result.notices().isEmpty();
       if (!causes.groups().isEmpty() && !inSight) {
@@ -251,7 +250,7 @@ public final class ConsoleReport implements Report {
       for (CoverageGap gap : result.coverage().gaps().stream().filter(listed).toList()) {
         rest.write(line(gap));
       }
-      if (!result.known().failingEntries().isEmpty()) {
+      if (!result.failingEntries().isEmpty()) {
         printPruneAdvice();
       }
     }
@@ -274,8 +273,8 @@ public final class ConsoleReport implements Report {
 
     private void printPruneAdvice() throws IOException {
       rest.write(
-          result.known().failOnStale()
-              ? StaleBaselineFailure.HEADING + " " + StaleBaselineFailure.advice(commands) + "\n"
+          !result.failingEntries().isEmpty()
+              ? StaleEntries.headingFor(result.gate()) + " " + StaleEntries.advice(commands) + "\n"
               : "To prune the baseline: " + commands.prune() + "\n");
     }
 

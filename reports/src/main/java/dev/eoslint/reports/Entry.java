@@ -99,7 +99,7 @@ record Entry(
 
   /** Returns the baseline entries that fail the run. */
   static List<Entry> failingEntries(LintResult result) {
-    return result.known().failingEntries().stream()
+    return result.failingEntries().stream()
         .map(note ->
             new Entry(
                 note.site(),
@@ -110,8 +110,8 @@ record Entry(
   }
 
   /** Returns the gaps that can fail a run and are not among the {@link #failures}. */
-  static List<Entry> failingGaps(LintResult result, boolean failOnGaps) {
-    return unansweredGaps(result, failOnGaps).stream()
+  static List<Entry> failingGaps(LintResult result) {
+    return unansweredGaps(result).stream()
         .filter(gap -> !gap.kind().isAdvisory())
         .map(Entry::ofGap)
         .toList();
@@ -120,10 +120,7 @@ record Entry(
   /** Returns one entry for each cause of advisory gaps, of which there can be hundreds. */
   static List<Entry> advisoryCauses(LintResult result, SitePaths paths) {
     return causes(
-        unansweredGaps(result, /* failOnGaps= */ false).stream()
-            .filter(gap -> gap.kind().isAdvisory())
-            .toList(),
-        paths);
+        unansweredGaps(result).stream().filter(gap -> gap.kind().isAdvisory()).toList(), paths);
   }
 
   /** Returns the gaps that are not among the {@link #failures}. */
@@ -135,8 +132,8 @@ record Entry(
   }
 
   /** Returns the {@link #gaps} without the {@link AnsweredGaps}. */
-  static List<CoverageGap> unansweredGaps(LintResult result, boolean failOnGaps) {
-    AnsweredGaps answered = new AnsweredGaps(result, failOnGaps);
+  static List<CoverageGap> unansweredGaps(LintResult result) {
+    AnsweredGaps answered = new AnsweredGaps(result, result.gate().failOnGaps());
     return gaps(result).stream().filter(gap -> !answered.contains(gap)).toList();
   }
 

@@ -1,6 +1,5 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.ArrayList;
@@ -12,11 +11,11 @@ record FailingCauses(List<FindingGroup> groups) {
 
   private static final int MOST_NAMED = 10;
 
-  static FailingCauses of(LintResult result, FailingLevel failOn) {
+  static FailingCauses of(LintResult result) {
     return new FailingCauses(
         FindingGroup.of(
             result.findings().stream()
-                .filter(finding -> failOn.includes(finding.severity()))
+                .filter(result.gate()::fails)
                 .sorted(Finding.WORST_FIRST)
                 .toList(),
             new Sources(result)));

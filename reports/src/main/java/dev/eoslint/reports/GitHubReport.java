@@ -16,12 +16,6 @@ final class GitHubReport implements Report {
   /** GitHub keeps this many annotations per level and step. The log still shows the others. */
   private static final int ANNOTATIONS_PER_LEVEL = 10;
 
-  private final boolean failOnGaps;
-
-  GitHubReport(boolean failOnGaps) {
-    this.failOnGaps = failOnGaps;
-  }
-
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
     SitePaths paths = new SitePaths(result);
@@ -31,7 +25,7 @@ final class GitHubReport implements Report {
     errors.addAll(Entry.failures(result));
     errors.addAll(Entry.failingEntries(result));
     List<Entry> passingGaps = new ArrayList<>();
-    (failOnGaps ? errors : passingGaps).addAll(Entry.failingGaps(result, failOnGaps));
+    (result.gate().failOnGaps() ? errors : passingGaps).addAll(Entry.failingGaps(result));
     passingGaps.addAll(Entry.advisoryCauses(result, paths));
     notices.addAll(Entry.onePerPlace(passingGaps));
     notices.addAll(0, Entry.notes(result));

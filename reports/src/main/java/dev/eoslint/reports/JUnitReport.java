@@ -1,6 +1,6 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Severity;
 import java.io.IOException;
@@ -19,14 +19,6 @@ import java.util.stream.Collectors;
  * run are skipped cases, so that the CI server's verdict agrees with the exit code.
  */
 final class JUnitReport implements Report {
-
-  private final FailingLevel failOn;
-  private final boolean failOnGaps;
-
-  JUnitReport(FailingLevel failOn, boolean failOnGaps) {
-    this.failOn = failOn;
-    this.failOnGaps = failOnGaps;
-  }
 
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
@@ -51,15 +43,16 @@ final class JUnitReport implements Report {
   private List<Case> cases(LintResult result, SitePaths paths) {
     List<Case> cases = new ArrayList<>();
     for (Severity severity : Severity.values()) {
-      Status status = failOn.includes(severity) ? Status.FAILURE : Status.SKIPPED;
+      Status status = result.gate().failOn().includes(severity) ? Status.FAILURE : Status.SKIPPED;
       Entry.findings(result, severity, paths).forEach(entry -> cases.add(new Case(entry, status)));
     }
     Entry.failingEntries(result).forEach(entry -> cases.add(new Case(entry, Status.FAILURE)));
-    Status ofGaps = failOnGaps ? Status.FAILURE : Status.SKIPPED;
-    Entry.failingGaps(result, failOnGaps).forEach(entry -> cases.add(new Case(entry, ofGaps)));
+    Status ofGaps = result.gate().failOnGaps() ? Status.FAILURE : Status.SKIPPED;
+    Entry.failingGaps(result).forEach(entry -> cases.add(new Case(entry, ofGaps)));
     Entry.advisoryCauses(result, paths)
         .forEach(entry -> cases.add(new Case(entry, Status.SKIPPED)));
-    Entry.failures(result).forEach(entry -> cases.add(new Case(entry, Status.ERROR)));
+    Status ofFaults = result.verdict() == Gate.Verdict.INCOMPLETE ? Status.ERROR : Status.SKIPPED;
+    Entry.failures(result).forEach(entry -> cases.add(new Case(entry, ofFaults)));
     return cases;
   }
 

@@ -18,16 +18,6 @@ final class MarkdownReport implements Report {
   /** In characters, for all sections. It is below the 65,536 that GitHub allows in a comment. */
   private static final int PAGE_LIMIT = 64_000;
 
-  private final boolean failOnGaps;
-
-  MarkdownReport() {
-    this(false);
-  }
-
-  MarkdownReport(boolean failOnGaps) {
-    this.failOnGaps = failOnGaps;
-  }
-
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
     SitePaths paths = new SitePaths(result);
@@ -63,7 +53,7 @@ final class MarkdownReport implements Report {
   private String notChecked(LintResult result, SitePaths paths, int limit) {
     NamedItems items = new NamedItems(result);
     List<CoverageGap> gaps =
-        Entry.unansweredGaps(result, failOnGaps).stream()
+        Entry.unansweredGaps(result).stream()
             .filter(gap -> !gap.kind().isAdvisory() || !items.standFor(gap))
             .toList();
     List<String> list = new ArrayList<>(items(Entry.failures(result), paths));

@@ -1,11 +1,12 @@
 package dev.eoslint.reports;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.path.FileNames;
 import java.time.Duration;
@@ -72,19 +73,39 @@ public final class MavenConsoleLines {
 
   /** Returns {@code /absolute/path:[line,column] rule-name: message}. */
   public String of(Finding finding) {
-    return "%s %s: %s"
-        .formatted(position(finding.site()), finding.rule(), Printable.oneLine(finding.message()));
+    return loggedAs(finding.severity(), finding);
   }
 
-  /** Returns the line of a finding for a log whose level does not tell its severity. */
-  public String withSeverity(Finding finding) {
-    return "%s %s: %s: %s"
-        .formatted(
-            position(finding.site()),
-            finding.severity().word(),
-            finding.rule(),
-            Printable.oneLine(finding.message()));
+  /** Returns the line of a finding at a level of the log, with its severity if that differs. */
+  public String loggedAs(Severity level, Finding finding) {
+    return line(finding.site(), level, finding, finding.message());
   }
+
+  private String line(Site site, Severity level, Finding finding, String text) {
+    String severity = finding.severity() == level ? "" : finding.severity().word() + ": ";
+    return "%s %s%s: %s"
+        .formatted(position(site), severity, finding.rule(), Printable.oneLine(text));
+  }
+
+  /**
+   * Returns the ways to begin a message at the level of errors: at its own place, and at the client
+   * that its file configures.
+   */
+  public List<Headline> errorHeadlines(Message message) {
+    Finding heading = message.heading();
+    List<Headline> headlines =
+        new ArrayList<>(List.of(new Headline(heading.site(), loggedAs(Severity.ERROR, heading))));
+    String named = Folders.name(heading.site().file()) + ": " + heading.message();
+    String setting = "\n  in: " + position(heading.site());
+    new ClientPlaces(result)
+        .of(message.members())
+        .map(client -> new Headline(client, line(client, Severity.ERROR, heading, named) + setting))
+        .ifPresent(headlines::add);
+    return headlines;
+  }
+
+  /** The text that begins a message, and the place at its start. */
+  public record Headline(Site site, String text) {}
 
   /** Returns one message for each cause of some findings. */
   public List<Message> messages(List<Finding> findings, boolean withReasons) {
@@ -208,20 +229,19 @@ public final class MavenConsoleLines {
   }
 
   /**
-   * Returns the two lines that close the run of a module with this failing level.
+   * Returns the two lines that close the run.
    *
    * @param elapsed how long the run took; not told when empty
    */
-  public String summary(Optional<Duration> elapsed, FailingLevel failOn) {
+  public String summary(Optional<Duration> elapsed) {
     List<CoverageGap> gaps = result.coverage().gaps();
     return (gaps.isEmpty() ? "" : "Not checked: " + SummaryLine.ofGaps(gaps) + ". ")
-        + SummaryLine.of(result, MessageCounts.byCause(result), elapsed, Commands.MAVEN, failOn);
+        + SummaryLine.of(result, elapsed, Commands.MAVEN);
   }
 
   /** Returns the line that counts the fixable findings; empty if there are none. */
-  public Optional<String> fixable(FailingLevel failOn) {
-    return SummaryLine.ofFixes(
-        result.withFixes(result.fixes().from(failOn.lowestToActOn())), Commands.MAVEN);
+  public Optional<String> fixable() {
+    return SummaryLine.ofFixes(result, Commands.MAVEN);
   }
 
   /** Returns the absolute path of a place's file; empty for a place in a jar. */

@@ -131,7 +131,7 @@ final class NamedItems {
         account.items().stream()
             .filter(item -> item.setAside() && item.outcome() != Outcome.NOT_CHECKED)
             .toList();
-    // With failOnUnchecked, a finding has said it all.
+    // Where there is a finding, it has said it all.
     Set<Site> reported =
         result.unfolded().stream()
             .filter(finding -> finding.rule().equals(MainCheckAccount.RULE))

@@ -69,11 +69,11 @@ public enum ReportFormat {
               Optional.empty());
       case JSON -> new JsonReport(options.toolVersion());
       case SARIF -> (result, out) -> sarif(result, options).write(result, out);
-      case GITHUB -> new GitHubReport(options.failOnGaps());
-      case MARKDOWN -> new MarkdownReport(options.failOnGaps());
+      case GITHUB -> new GitHubReport();
+      case MARKDOWN -> new MarkdownReport();
       case GITLAB -> new GitLabReport();
       case CHECKSTYLE -> new CheckstyleReport();
-      case JUNIT -> new JUnitReport(options.failOn(), options.failOnGaps());
+      case JUNIT -> new JUnitReport();
       case SONAR -> new SonarReport();
       case HTML -> new MapHtmlReport(options.toolVersion(), MapHtmlReport.View.FINDINGS);
     };

@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
@@ -12,6 +13,18 @@ record StaleEntries(List<Notice> all) {
 
   StaleEntries(LintResult result) {
     this(result.known().entriesToPrune());
+  }
+
+  /** Returns a sentence on why such entries fail a run. */
+  static String headingFor(Gate gate) {
+    return gate.failOnStaleBaseline().isPresent()
+        ? "The baseline needs pruning, and 'failOnStaleBaseline' is set."
+        : "The baseline still accepts a mistake that is fixed, so it could come back unnoticed.";
+  }
+
+  static String advice(Commands commands) {
+    return "Run '%s' with the settings of this check, and commit the file."
+        .formatted(commands.prune());
   }
 
   List<Notice> shown() {

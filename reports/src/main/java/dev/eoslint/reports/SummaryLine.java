@@ -30,21 +30,17 @@ final class SummaryLine {
    * @param elapsed how long the run took; omitted when empty
    */
   static String of(LintResult result, Optional<Duration> elapsed, Commands commands) {
-    return of(result, MessageCounts.byCause(result), elapsed, commands, result.summary().failOn());
+    return of(result, MessageCounts.byCause(result), elapsed, commands);
   }
 
-  /** Returns the summary of a report with its own kind of messages, or its own failing level. */
+  /** Returns the summary of a report with its own kind of messages. */
   static String of(
-      LintResult result,
-      MessageCounts counts,
-      Optional<Duration> elapsed,
-      Commands commands,
-      FailingLevel failOn) {
+      LintResult result, MessageCounts counts, Optional<Duration> elapsed, Commands commands) {
     StringBuilder line = new StringBuilder(analyzed(result, elapsed));
     line.append(understood(result)).append('\n').append(outcome(result, counts));
     Severity minimum = result.summary().minimumSeverity();
     if (minimum == Severity.INFO) {
-      line.append(underStrict(result.countLowered(), commands, failOn));
+      line.append(underStrict(result.countLowered(), commands, result.gate().failOn()));
     } else if (result.summary().usesKafka()) {
       line.append(below(minimum, commands));
     }

@@ -1,11 +1,14 @@
 package dev.eoslint.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Notice;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,19 +53,23 @@ final class BuildFailureTest {
   }
 
   @Test
-  void namesEveryFailingFindingInAQuietBuild() {
-    for (char name = 'A'; name <= 'L'; name++) {
-      add(name + ".java", "class " + name + " {}", Severity.WARNING);
-    }
+  void gapsAreNamedOnlyIfTheyFail() {
+    LintResult withGap = result.gap("A.kt").build();
 
-    String message =
-        BuildFailure.inMaven(result.build(), FailingLevel.WARNING, root)
-            .message(
-                Path.of("eoslint.sarif"),
-                result.build(),
-                new BuildFailure.Mode(/* quiet= */ true, /* failFast= */ true));
+    assertThat(failureOf(withGap)).isEmpty();
+    assertThat(failureOf(withGap.withGate(gate -> gate.withFailOnGaps(true))))
+        .get(STRING)
+        .containsSubsequence("'failOnGaps'", "A.kt:1: Not checked.");
+  }
 
-    assertThat(message.lines()).filteredOn(line -> line.contains(":1: warning")).hasSize(12);
+  @Test
+  void unreadFileIsToldRatherThanTheFindings() {
+    add("A.java", "class A {}", Severity.ERROR);
+    result.notice(Notice.Level.INCOMPLETE, Site.startOf("B.java"), "It cannot be parsed.");
+
+    assertThat(message())
+        .startsWith("The analysis is incomplete")
+        .containsSubsequence("B.java:1: It cannot be parsed.", "'failOnIncomplete'");
   }
 
   @Test
@@ -88,7 +95,10 @@ final class BuildFailureTest {
   }
 
   private String message() {
-    return BuildFailure.inMaven(result.build(), FailingLevel.WARNING, root)
-        .message(Path.of("eoslint.sarif"));
+    return failureOf(result.build()).orElseThrow();
+  }
+
+  private Optional<String> failureOf(LintResult run) {
+    return BuildFailure.inMaven(run, root).message(Path.of("eoslint.sarif"));
   }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Counterexample.Kind;
@@ -37,7 +36,7 @@ final class CounterexampleReportsTest {
   @TempDir private Path root;
 
   private ReportOptions options() {
-    return new ReportOptions("0.1.0", root, FailingLevel.WARNING, false);
+    return new ReportOptions("0.1.0", root);
   }
 
   private String written(ReportFormat format, Counterexample steps) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.Guarantees;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.ClassPathAdvice;
@@ -194,13 +193,13 @@ final class CoverageReportsTest {
 
   @Test
   void advisoryGapsFailNoCiReport() throws IOException {
-    assertThat(text(new GitHubReport(true)).lines())
+    assertThat(textFailingOnGaps(new GitHubReport()).lines())
         .hasSize(2)
         .allMatch(line -> line.startsWith("::notice "))
         .last()
         .asString()
         .contains("Remedy 0.", "Remedy 1.", "Remedy 2.", "Remedy 3.", "Remedy 4.");
-    assertThat(text(new JUnitReport(FailingLevel.WARNING, true)))
+    assertThat(textFailingOnGaps(new JUnitReport()))
         .contains("<skipped")
         .doesNotContain("<failure");
   }
@@ -210,6 +209,10 @@ final class CoverageReportsTest {
     assertThat(text(new MarkdownReport()))
         .contains("### Not checked (10)", "2 more")
         .containsOnlyOnce("Declare it.");
+  }
+
+  private String textFailingOnGaps(Report report) {
+    return Written.text(report, manyGaps().withGate(gate -> gate.withFailOnGaps(true)));
   }
 
   private String text(Report report) throws IOException {

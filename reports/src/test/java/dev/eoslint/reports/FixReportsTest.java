@@ -3,7 +3,6 @@ package dev.eoslint.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
@@ -110,7 +109,7 @@ final class FixReportsTest {
 
   @Test
   void mavenNamesItsOwnGoal() {
-    assertThat(new MavenConsoleLines(result).fixable(FailingLevel.WARNING))
+    assertThat(new MavenConsoleLines(result).fixable())
         .contains("1 finding fixable with 'mvn eoslint:fix -Deoslint.fix.unsafe'.");
   }
 }

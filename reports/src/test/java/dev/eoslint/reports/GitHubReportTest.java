@@ -21,7 +21,7 @@ final class GitHubReportTest {
             .finding(finding("a-rule", new Site("a,b::c%.java", 2, 3, 2, 9), "'%0A' is wrong."))
             .build();
 
-    assertThat(Written.text(new GitHubReport(false), result))
+    assertThat(Written.text(new GitHubReport(), result))
         .isEqualTo(
             "::warning file=a%2Cb%3A%3Ac%25.java,line=2,endLine=2,col=3,endColumn=9,title=a-rule"
                 + "::a,b::c%25.java:2:3: '%250A' is wrong.\n");
@@ -32,14 +32,19 @@ final class GitHubReportTest {
     LintResult result =
         new ResultBuilder(root).finding(finding("a-rule", new Site("A.java", 2, 3, 4, 1))).build();
 
-    assertThat(Written.text(new GitHubReport(false), result)).contains("line=2,endLine=4,title=");
+    assertThat(Written.text(new GitHubReport(), result)).contains("line=2,endLine=4,title=");
   }
 
   @ParameterizedTest
   @CsvSource({"false, ::notice", "true, ::error"})
   void gapIsAnErrorOnlyIfItFailsTheRun(boolean failOnGaps, String command) {
     assertThat(
-            Written.text(new GitHubReport(failOnGaps), new ResultBuilder(root).gap("A.kt").build()))
+            Written.text(
+                new GitHubReport(),
+                new ResultBuilder(root)
+                    .gap("A.kt")
+                    .build()
+                    .withGate(gate -> gate.withFailOnGaps(failOnGaps))))
         .startsWith(command)
         .endsWith("Not checked.%0AFix: Review it.\n");
   }
@@ -51,7 +56,7 @@ final class GitHubReportTest {
       result.finding(finding("a-rule", Site.startOf("A.java")));
     }
 
-    assertThat(Written.text(new GitHubReport(false), result.build()))
+    assertThat(Written.text(new GitHubReport(), result.build()))
         .hasLineCount(12)
         .endsWith("The log lists all 11.\n");
   }

@@ -43,7 +43,10 @@ final class JUnitReportTest {
             .finding(withSeverity(finding("a-rule", SITE), Severity.ERROR))
             .gap("A.java")
             .build();
-    List<ReportTestCase> cases = cases(new JUnitReport(level, failOnGaps), result);
+    List<ReportTestCase> cases =
+        cases(
+            new JUnitReport(),
+            result.withGate(gate -> gate.withFailOn(level).withFailOnGaps(failOnGaps)));
 
     assertThat(cases)
         .extracting(ReportTestCase::getName)
@@ -57,14 +60,14 @@ final class JUnitReportTest {
     LintResult result =
         new ResultBuilder(root).notice(Notice.Level.INCOMPLETE, SITE, "Found '<&]]>'.").build();
 
-    assertThat(cases(new JUnitReport(FailingLevel.NEVER, false), result))
+    assertThat(cases(new JUnitReport(), result))
         .extracting(ReportTestCase::hasError, ReportTestCase::getFailureDetail)
         .containsExactly(tuple(true, "A.java:1:1: Found '<&]]>'."));
   }
 
   @Test
   void cleanRunHasOnePassingCase() throws Exception {
-    assertThat(cases(new JUnitReport(FailingLevel.INFO, true), new ResultBuilder(root).build()))
+    assertThat(cases(new JUnitReport(), new ResultBuilder(root).build()))
         .singleElement()
         .matches(ReportTestCase::isSuccessful);
   }

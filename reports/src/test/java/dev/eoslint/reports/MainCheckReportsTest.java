@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -50,7 +51,8 @@ final class MainCheckReportsTest {
               false,
               List.of(),
               Optional.of(PassGrounds.OfId.UNIQUE_PART),
-              FixDetails.NONE),
+              FixDetails.NONE,
+              false),
           unchecked(MainCheck.AUTO_COMMIT, 3),
           unchecked(MainCheck.ISOLATION_LEVEL, 3));
 
@@ -168,13 +170,14 @@ final class MainCheckReportsTest {
     assertThat(
             console(
                 result.withKnown(
-                    new KnownFindings(List.of(first), List.of(), List.of(), List.of(), false),
+                    new KnownFindings(List.of(first), List.of(), List.of(), List.of(), Map.of()),
                     List.of())))
         .contains("effects 1 failed");
     assertThat(
             console(
                 result.withKnown(
-                    new KnownFindings(List.of(first), List.of(second), List.of(), List.of(), false),
+                    new KnownFindings(
+                        List.of(first), List.of(second), List.of(), List.of(), Map.of()),
                     List.of())))
         .contains("effects 1 accepted");
   }
@@ -198,7 +201,8 @@ final class MainCheckReportsTest {
                         false,
                         List.of(),
                         Optional.empty(),
-                        fixDetails))
+                        fixDetails,
+                        false))
                 .toList());
     JsonNode json = Written.parsed(text(new JsonReport("1"), result));
 

@@ -4,7 +4,6 @@ import static dev.eoslint.reports.MapSample.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.model.guarantee.Topic;
@@ -23,8 +22,7 @@ final class MapFormatTest {
   @TempDir private Path root;
 
   private String written(MapFormat format, LintResult result) {
-    return Written.text(
-        format.report(new ReportOptions("0.1.0", root, FailingLevel.WARNING, false)), result);
+    return Written.text(format.report(new ReportOptions("0.1.0", root)), result);
   }
 
   private LintResult writingTo(String topic) {

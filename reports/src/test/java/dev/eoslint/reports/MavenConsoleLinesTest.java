@@ -114,7 +114,7 @@ final class MavenConsoleLinesTest {
   void closesWithTheGoalThatExplains() {
     LintResult result = OrderRelaySample.in(root);
 
-    assertThat(new MavenConsoleLines(result).summary(Optional.empty(), result.summary().failOn()))
+    assertThat(new MavenConsoleLines(result).summary(Optional.empty()))
         .endsWith("To learn more: mvn eoslint:explain -Deoslint.rule=pipeline-reads-uncommitted");
   }
 

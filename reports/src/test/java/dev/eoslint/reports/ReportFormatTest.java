@@ -3,7 +3,6 @@ package dev.eoslint.reports;
 import static dev.eoslint.reports.ResultBuilder.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Site;
@@ -30,8 +29,7 @@ final class ReportFormatTest {
   @TempDir private Path root;
 
   private String written(ReportFormat format, LintResult result) {
-    return Written.text(
-        format.report(new ReportOptions("0.1.0", root, FailingLevel.WARNING, false)), result);
+    return Written.text(format.report(new ReportOptions("0.1.0", root)), result);
   }
 
   private static LintResult resultIn(Path folder, String message) {

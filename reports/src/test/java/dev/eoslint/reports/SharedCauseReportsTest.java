@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -134,11 +133,9 @@ final class SharedCauseReportsTest {
               - Ferry.java:8: It is not idempotent.
               - Ferry.java:1: The listener has no duplicate check. (6 places)
             """);
-    assertThat(failure(BuildFailure.Mode.USUAL))
+    assertThat(failure())
         .containsSubsequence("Ferry.java:8: error", "no duplicate check. (a-rule, 6 places)")
         .doesNotContain("write();");
-    assertThat(failure(new BuildFailure.Mode(/* quiet= */ true, /* failFast= */ true)))
-        .containsSubsequence("line 5 and 2 more: Skip known ids.", "write();");
   }
 
   @Test
@@ -233,13 +230,11 @@ final class SharedCauseReportsTest {
     return Written.text(console(), result.build());
   }
 
-  private String failure(BuildFailure.Mode mode) {
-    return BuildFailure.inMaven(result.build(), FailingLevel.WARNING, root)
-        .message(root, result.build(), mode);
+  private String failure() {
+    return BuildFailure.inMaven(result.build(), root).message(root).orElseThrow();
   }
 
   private String written(ReportFormat format) {
-    return Written.text(
-        format.report(new ReportOptions("1", root, FailingLevel.WARNING, false)), result.build());
+    return Written.text(format.report(new ReportOptions("1", root)), result.build());
   }
 }

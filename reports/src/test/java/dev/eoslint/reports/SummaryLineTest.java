@@ -4,7 +4,7 @@ import static dev.eoslint.reports.ResultBuilder.finding;
 import static dev.eoslint.reports.ResultBuilder.withSeverity;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSummary;
 import dev.eoslint.analyzer.lint.TestResults;
@@ -31,8 +31,7 @@ final class SummaryLineTest {
 
   @Test
   void saysInMavensWordsHowToSeeWhatWasNotLookedFor() {
-    LintSummary run =
-        new LintSummary(1, 0, 1, true, "", Map.of(), FailingLevel.WARNING, Severity.WARNING);
+    LintSummary run = new LintSummary(1, 0, 1, true, "", Map.of(), Gate.DEFAULT, Severity.WARNING);
     LintResult result = new ResultBuilder(root).summary(run).build();
 
     assertThat(SummaryLine.of(result, Optional.empty(), Commands.MAVEN))

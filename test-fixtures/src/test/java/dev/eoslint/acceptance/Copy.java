@@ -56,7 +56,9 @@ final class Copy {
             new LintRequest(
                 root,
                 List.of(root),
-                LintSettings.defaults().withStrict(true).withFailOn(FailingLevel.INFO)));
+                LintSettings.defaults()
+                    .withStrict(true)
+                    .withGate(gate -> gate.withFailOn(FailingLevel.INFO))));
     original = checker.run(Comparison.BASELINE);
     for (Finding finding : original.unfolded()) {
       original

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The repaired samples pass the gate that the README sets up. */
 final class RepairedSamplesTest {
   private static final LintSettings GATE =
-      LintSettings.defaults().withFailOnUnchecked(true).withMinimumSeverity(Severity.WARNING);
+      LintSettings.defaults()
+          .withGate(gate -> gate.withFailOnUnchecked(true))
+          .withMinimumSeverity(Severity.WARNING);
 
   static List<Path> samples() throws IOException {
     try (Stream<Path> all = Files.list(Repository.applications())) {

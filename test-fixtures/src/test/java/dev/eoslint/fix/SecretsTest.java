@@ -5,7 +5,6 @@ import static dev.eoslint.fix.FixProject.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.source.Progress;
@@ -168,7 +167,7 @@ final class SecretsTest {
 
   private String everything() throws Exception {
     LintResult result = LINTER.lint(root);
-    ReportOptions options = new ReportOptions("1", root, FailingLevel.ERROR, false, true);
+    ReportOptions options = new ReportOptions("1", root, true);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (ReportFormat format : ReportFormat.values()) {
       format.report(options).write(result, out);

@@ -145,7 +145,10 @@ record Billing(Path root, boolean jpa) {
   }
 
   private LintRequest request() {
-    return new LintRequest(root, List.of(root), LintSettings.defaults().withFailOnUnchecked(true));
+    return new LintRequest(
+        root,
+        List.of(root),
+        LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(true)));
   }
 
   String read(String path) throws IOException {

@@ -2,7 +2,6 @@ package dev.eoslint.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.reports.MapFormat;
@@ -387,7 +386,7 @@ final class StarterTest {
     Path project = folder.resolve("orders");
     try (OutputStream map = Files.newOutputStream(folder.resolve("audit.json"))) {
       MapFormat.JSON
-          .report(new ReportOptions("1", folder, FailingLevel.WARNING, false))
+          .report(new ReportOptions("1", folder))
           .write(Outcome.lint(peer, Outcome.with()), map);
     }
     starter.put(

@@ -33,7 +33,7 @@ import java.util.Set;
     warningIf =
         "read_uncommitted is only a default or an assumption, or the pipeline is not shown to publish results of transactional input",
     infoIf =
-        "it is only a default, and either the project writes the input without transactions, or a Spring Boot listener changes nothing and the transactions are for other code; or if the consumer only observes on purpose",
+        "it is only a default, and a Spring Boot listener changes nothing and the transactions are for other code; or if the consumer only observes on purpose",
     confidence = Confidence.HIGH,
     fixable = true,
     evidence = EvidenceClass.KEY_SEARCH,
@@ -44,8 +44,6 @@ public final class PipelineReadsUncommitted implements Rule {
   private static final String READER = "Transactional pipeline";
   private static final String HARM =
       "If the input is written in transactions, records that were rolled back still produce output.";
-  private static final String PLAIN_INPUT =
-      " This is only an info because the project writes the input without transactions.";
   private static final String NO_CHANGE =
       " This is only an info because the listener is not seen to send or write anything.";
 
@@ -97,7 +95,7 @@ public final class PipelineReadsUncommitted implements Rule {
           : Severity.WARNING;
     }
     boolean asked = sends || isolation.unread().isPresent() || !isBystander(pipeline, application);
-    return asked && !plainInput ? Severity.WARNING : Severity.INFO;
+    return asked ? Severity.WARNING : Severity.INFO;
   }
 
   /**
@@ -136,9 +134,8 @@ public final class PipelineReadsUncommitted implements Rule {
     FixIntent intent = isolation.level().forReader(isolation.intent(), pipeline);
     boolean mayNotNeedIt = severity == Severity.INFO && Output.transaction(pipeline).isEmpty();
     Problem problem = isolation.problem(READER, HARM);
-    String excuse = plainInput ? PLAIN_INPUT : NO_CHANGE;
     return problem
-        .withWhy(severity == Severity.INFO ? problem.why() + excuse : problem.why())
+        .withWhy(severity == Severity.INFO ? problem.why() + NO_CHANGE : problem.why())
         .withSeverity(severity)
         .withIntent(
             mayNotNeedIt

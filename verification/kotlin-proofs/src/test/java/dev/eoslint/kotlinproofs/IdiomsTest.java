@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.reports.JsonReport;
 import dev.eoslint.reports.MapFormat;
@@ -121,9 +120,7 @@ final class IdiomsTest {
   private static String reportsOf(LintResult result) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     new JsonReport("1.0").write(result, out);
-    MapFormat.JSON
-        .report(new ReportOptions("1.0", result.root(), FailingLevel.NEVER, false))
-        .write(result, out);
+    MapFormat.JSON.report(new ReportOptions("1.0", result.root())).write(result, out);
     return out.toString(UTF_8)
         + result.guarantees().inspections().stream()
             .flatMap(each -> each.suspects().stream())

@@ -142,7 +142,9 @@ final class WorkflowTest {
     var request = service.request();
     Checker checker =
         new Checker(
-            Service.LINTER, request.withSettings(request.settings().withFailOn(FailingLevel.INFO)));
+            Service.LINTER,
+            request.withSettings(
+                request.settings().withGate(gate -> gate.withFailOn(FailingLevel.INFO))));
     assertThat(checker.acceptFindings().added()).isOne();
 
     service.write(FILE, ORDERS.replace("@Component", "// Bills and ships.\n@Component"));

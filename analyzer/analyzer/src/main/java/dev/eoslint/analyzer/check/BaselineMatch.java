@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.SiblingRules;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -181,6 +182,14 @@ final class BaselineMatch {
         .filter(line -> !isOfUnchecked(line))
         .map(line -> staleNote(file, line))
         .toList();
+  }
+
+  /** Returns those of the same notes whose mistake is certainly fixed, with its severity. */
+  Map<Notice, Severity> fixedEntries(String file, Predicate<Finding> open) {
+    return staleLines(open).stream()
+        .filter(line -> !isOfUnchecked(line) && scope.hasReadLibrariesOf(entry(line)))
+        .collect(
+            Collectors.toMap(line -> staleNote(file, line), line -> scope.severityOf(entry(line))));
   }
 
   /**

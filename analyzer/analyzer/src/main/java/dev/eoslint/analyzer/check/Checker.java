@@ -182,7 +182,7 @@ public final class Checker {
             acceptance.preexisting(),
             match.staleEntries(file, shownIn(result)),
             match.driftedEntries(file, shownIn(result), Drift::outdatesEntry),
-            request.settings().failOnStaleBaseline());
+            match.fixedEntries(file, shownIn(result)));
     List<Notice> notes =
         Stream.of(
                 earlier.notes(),

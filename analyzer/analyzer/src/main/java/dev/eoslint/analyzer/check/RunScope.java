@@ -24,6 +24,7 @@ final class RunScope {
   static final String UNUSED_SUPPRESSION = "unused-suppression";
 
   private final LintResult result;
+  private final RuleCatalogue catalogue;
   private final Predicate<FindingKey> reported;
   private final Set<String> rules;
   private final Set<String> partial;
@@ -37,6 +38,7 @@ final class RunScope {
       LintSettings settings,
       Predicate<String> reported) {
     this.result = result;
+    this.catalogue = catalogue;
     this.minimum = settings.minimumSeverity();
     this.complete = isComplete(result);
     this.settings = settings;
@@ -106,11 +108,23 @@ final class RunScope {
    * info, so it needs a rule that has left nothing out.
    */
   private boolean isLookedFor(FindingKey entry) {
-    return entry
-        .extent()
-        .map(extent -> settings.strict() ? extent.strict() : extent.severity())
-        .map(own -> settings.severityIn(entry.rule(), entry.file()).orElse(own).isAtLeast(minimum))
-        .orElseGet(() -> isFinished(entry.rule()));
+    return entry.extent().isPresent()
+        ? severityOf(entry).isAtLeast(minimum)
+        : isFinished(entry.rule());
+  }
+
+  /** Returns the severity that the finding of an entry would have in this run. */
+  Severity severityOf(FindingKey entry) {
+    return settings
+        .severityIn(entry.rule(), entry.file())
+        .or(() -> entry.extent().map(own -> settings.strict() ? own.strict() : own.severity()))
+        .or(() -> catalogue.find(entry.rule()).map(RuleDescription::severity))
+        .orElse(Severity.INFO);
+  }
+
+  /** Returns whether no jar is missing that a build may have read when it wrote the entry. */
+  boolean hasReadLibrariesOf(FindingKey entry) {
+    return !result.mistakes().mayHideInJars(entry.file());
   }
 
   private boolean isFinished(String rule) {

@@ -159,7 +159,7 @@ public record InboxWriter(
             namedBy(findings.stream().filter(finding -> finding.severity() != Severity.INFO)));
     wanted.addAll(
         selected(contextsOf(result).flatMap(code -> code.missingInbox().stream()), project));
-    if (wanted.isEmpty() || request.settings().failOnUnchecked()) {
+    if (wanted.isEmpty() || request.settings().gate().reportsUnchecked()) {
       wanted.addAll(forUncheckedWrites(result, project));
     }
     if (wanted.isEmpty()) {

@@ -29,7 +29,7 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
     if ((wantsInfos && !settings.selective())
         || promised
         || settings.strict()
-        || settings.failOnGaps()
+        || settings.gate().failOnGaps()
         || names().anyMatch(this::isRaised)) {
       return Demand.EVERYTHING;
     }

@@ -52,9 +52,4 @@ public enum FailingLevel {
   public Severity lowestToActOn() {
     return lowest.orElse(Severity.WARNING);
   }
-
-  /** Returns whether {@code result} has an open finding that fails the run. */
-  public boolean isReachedBy(LintResult result) {
-    return lowest.isPresent() && result.hasFindingsAtLeast(lowest.get());
-  }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Site;
@@ -26,8 +27,11 @@ import java.util.stream.Stream;
  */
 record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
 
+  /** Gives the severities that a baseline records, which no option of the gate changes. */
   static final FindingMaker BY_DEFAULT =
-      new FindingMaker(LintSettings.defaults(), problem -> false);
+      new FindingMaker(
+          LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(true)),
+          problem -> false);
 
   private static final int MOST_LINES = 20;
 
@@ -57,7 +61,13 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
 
   private Finding finding(RuleDescription rule, Problem problem) {
     Optional<Severity> chosen =
-        settings.ruleIn(rule.name(), problem.site().file()).flatMap(RuleSetting::severity);
+        settings
+            .severityIn(rule.name(), problem.site().file())
+            .or(() ->
+                settings
+                    .gate()
+                    .severityOfUnchecked()
+                    .filter(any -> rule.name().equals(MainCheckAccount.RULE)));
     Severity strict = chosen.or(problem::severity).orElse(rule.severity());
     boolean lowered = chosen.isEmpty() && strict == Severity.WARNING && isLowered(problem);
     return new Finding(

@@ -43,7 +43,8 @@ final class ItemSuppressions {
       List<SharedCause> causes,
       ListenerPlaces listeners,
       Suppressions suppressions,
-      RuleCatalogue catalogue) {
+      RuleCatalogue catalogue,
+      Gate gate) {
     this.causes = causes;
     this.account = account;
     this.suppressions = suppressions;
@@ -67,7 +68,7 @@ final class ItemSuppressions {
     Map<CheckedItem, List<Use>> open = new HashMap<>();
     for (CheckedItem item : account.unchecked()) {
       List<Use> left = applyReviews(reviews, item, listeners.usesOf(item.site()));
-      if (!reasons.containsKey(item)) {
+      if (!reasons.containsKey(item) && !gate.spares(item)) {
         open.put(item, left);
       }
     }

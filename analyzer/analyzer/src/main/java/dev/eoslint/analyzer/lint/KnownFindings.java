@@ -1,8 +1,10 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,34 +17,31 @@ import java.util.stream.Stream;
  *     notices of the result
  * @param outdatedEntries the same for each entry whose finding was renamed, is less severe now, or
  *     has lost a caller
- * @param failOnStale whether stale and outdated entries fail the run
+ * @param fixedEntries the stale entries whose mistake is certainly fixed, each with the severity
+ *     that the mistake would have if it came back
  */
 public record KnownFindings(
     List<Finding> baselined,
     List<Finding> preexisting,
     List<Notice> staleEntries,
     List<Notice> outdatedEntries,
-    boolean failOnStale) {
+    Map<Notice, Severity> fixedEntries) {
 
   /** Nothing was left out. */
   public static final KnownFindings NONE =
-      new KnownFindings(List.of(), List.of(), List.of(), List.of(), false);
+      new KnownFindings(List.of(), List.of(), List.of(), List.of(), Map.of());
 
   public KnownFindings {
     baselined = List.copyOf(baselined);
     preexisting = List.copyOf(preexisting);
     staleEntries = List.copyOf(staleEntries);
     outdatedEntries = List.copyOf(outdatedEntries);
+    fixedEntries = Map.copyOf(fixedEntries);
   }
 
   /** Returns the stale and the outdated entries, in the order of their lines. */
   public List<Notice> entriesToPrune() {
     return Stream.concat(staleEntries.stream(), outdatedEntries.stream()).sorted().toList();
-  }
-
-  /** Returns the entries that fail the run. */
-  public List<Notice> failingEntries() {
-    return failOnStale ? entriesToPrune() : List.of();
   }
 
   /** Returns the baselined and the preexisting findings. */
@@ -56,6 +55,6 @@ public record KnownFindings(
         preexisting.stream().filter(kept).toList(),
         staleEntries,
         outdatedEntries,
-        failOnStale);
+        fixedEntries);
   }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,6 +63,27 @@ public record LintResult(
     suppressed = List.copyOf(suppressed);
     notices = List.copyOf(notices);
     rules = List.copyOf(rules);
+  }
+
+  /** Returns what decides whether this result fails its run. */
+  public Gate gate() {
+    return summary.gate();
+  }
+
+  /** Returns how the run ends. */
+  public Gate.Verdict verdict() {
+    return gate().verdictOn(this);
+  }
+
+  /** Returns the baseline entries that fail the run. */
+  public List<Notice> failingEntries() {
+    return gate().failingEntries(known);
+  }
+
+  /** Returns this result as a module of a build judges it, which can have options of its own. */
+  public LintResult withGate(UnaryOperator<Gate> change) {
+    Gate other = change.apply(gate());
+    return with(summary.withGate(other), fixes.from(other.failOn().lowestToActOn()));
   }
 
   /** Returns whether something that matters was not analysed. */
@@ -138,19 +160,23 @@ public record LintResult(
 
   /** Returns this result with its fixes narrowed to what a command applies. */
   public LintResult withFixes(Fixes narrowed) {
+    return with(summary, narrowed);
+  }
+
+  private LintResult with(LintSummary otherSummary, Fixes otherFixes) {
     return new LintResult(
         root,
         findings,
         suppressed,
         notices,
         rules,
-        summary,
+        otherSummary,
         sources,
         coverage,
         docsUrl,
         known,
         guarantees,
-        narrowed,
+        otherFixes,
         mistakes,
         owners);
   }

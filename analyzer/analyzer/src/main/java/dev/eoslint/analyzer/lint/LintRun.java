@@ -141,7 +141,7 @@ final class LintRun {
                 settings.runtime(),
                 progress,
                 cache,
-                classPaths(),
+                classPaths(project),
                 new ClassLocations(
                     request.modules(), settings.libraries().classes(), request.buffers()),
                 demand));
@@ -217,7 +217,7 @@ final class LintRun {
                   .toList());
     }
     SuppressionStep.Result silenced =
-        new SuppressionStep(catalogue, runner, sources, read, adviser())
+        new SuppressionStep(catalogue, runner, sources, read, adviser(), settings.gate())
             .run(
                 judged,
                 mainChecks(
@@ -232,7 +232,9 @@ final class LintRun {
                 site -> selection.contains(site.file()),
                 place -> owners.uncheckedFor(place).stream().anyMatch(selection::contains));
     List<Finding> open = divided.open().stream().filter(this::isEnabled).toList();
-    Mistakes mistakes = new Mistakes(amongPeers, runner.problems(), runner.byDefault(), profiles);
+    Mistakes mistakes =
+        new Mistakes(
+            amongPeers, runner.problems(), runner.byDefault(), profiles, read.lacksLibraries());
     RepeatedMistakes repeatedMistakes =
         new RepeatedMistakes(amongPeers, new MissingLines(runner.problems()));
     // A peer that cannot be read concerns every path, and is no gap in this repository.
@@ -322,18 +324,19 @@ final class LintRun {
     return Folders.inside(selection.home(), folder);
   }
 
-  private ClassPaths classPaths() {
+  private ClassPaths classPaths(Project project) {
     LibrarySettings libraries = settings.libraries();
     Map<String, List<Path>> ofModules = new HashMap<>();
-    Map<Path, List<Path>> byFolder = new HashMap<>(libraries.moduleClassPaths());
     for (ResolvedModule module : request.modules()) {
-      byFolder.put(module.folder(), module.classPath());
-    }
-    byFolder.forEach((folder, jars) -> {
-      if (!jars.isEmpty() && folder.normalize().startsWith(request.root())) {
-        ofModules.put(TreePath.of(request.root(), folder.normalize()).toString(), jars);
+      Path folder = module.folder().normalize();
+      if (!module.classPath().isEmpty() && folder.startsWith(request.root())) {
+        ofModules.put(TreePath.of(request.root(), folder).toString(), module.classPath());
       }
-    });
+    }
+    if (libraries.read() && request.modules().isEmpty() && libraries.classPath().isEmpty()) {
+      ofModules.putAll(
+          RecordedClassPaths.of(project, libraries.builtIn().orElse(request.root()), notices::add));
+    }
     return libraries.read()
         ? new ClassPaths(
             ofModules,
@@ -448,7 +451,7 @@ final class LintRun {
         usesKafka,
         selection.home(),
         versionsOf(read.application()),
-        settings.failOn(),
+        settings.gate(),
         settings.minimumSeverity());
   }
 

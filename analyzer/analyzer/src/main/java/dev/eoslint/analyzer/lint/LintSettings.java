@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -29,12 +30,11 @@ import java.util.stream.Collectors;
  * @param excludes what not to read: patterns relative to the root, see {@link
  *     dev.eoslint.analyzer.source.SourceRequest}
  * @param includeTests whether test sources are analysed
- * @param failOn from which severity on findings make the run fail
+ * @param gate what makes the run fail
  * @param minimumConfidence findings of less confidence are not reported
  * @param kafkaVersion the version of the Kafka clients; empty when the build files say it
  * @param rules what is said about single rules, by name
  * @param clients what is said about classes with effects outside of Kafka
- * @param failOnGaps whether coverage gaps that are not advisory make the run fail
  * @param docsUrl where the rule pages are published; empty if they are not
  * @param runtime what the sources cannot show
  * @param overrides rule settings for some paths; the last that matches wins
@@ -45,19 +45,16 @@ import java.util.stream.Collectors;
  * @param selective whether the rules were chosen for this run alone, so that pipelines which none
  *     of them needs may stay without a verdict
  * @param selectedRules the rules that this run selects by their own names, not through a group
- * @param failOnUnchecked whether what a main check could not decide is an error
- * @param failOnStaleBaseline whether a baseline that needs pruning makes the run fail
  */
 @Api
 public record LintSettings(
     List<String> excludes,
     boolean includeTests,
-    FailingLevel failOn,
+    Gate gate,
     Confidence minimumConfidence,
     Optional<KafkaVersion> kafkaVersion,
     Map<String, RuleSetting> rules,
     List<DeclaredClient> clients,
-    boolean failOnGaps,
     Optional<DocsUrl> docsUrl,
     RuntimeFacts runtime,
     List<PathOverride> overrides,
@@ -66,9 +63,7 @@ public record LintSettings(
     boolean strict,
     Severity minimumSeverity,
     boolean selective,
-    Set<String> selectedRules,
-    boolean failOnUnchecked,
-    boolean failOnStaleBaseline) {
+    Set<String> selectedRules) {
 
   /** Copies the collections. */
   public LintSettings {
@@ -86,12 +81,11 @@ public record LintSettings(
     return new LintSettings(
         List.of(),
         false,
-        FailingLevel.WARNING,
+        Gate.DEFAULT,
         Confidence.MEDIUM,
         Optional.empty(),
         Map.of(),
         List.of(),
-        false,
         Optional.empty(),
         RuntimeFacts.NONE,
         List.of(),
@@ -100,9 +94,7 @@ public record LintSettings(
         false,
         Severity.INFO,
         false,
-        Set.of(),
-        false,
-        false);
+        Set.of());
   }
 
   /** Returns these settings with more excludes. */
@@ -125,9 +117,9 @@ public record LintSettings(
     return with(copy -> copy.strict = on);
   }
 
-  /** Returns these settings with another failing level. */
-  public LintSettings withFailOn(FailingLevel level) {
-    return with(copy -> copy.failOn = level);
+  /** Returns these settings with another gate. */
+  public LintSettings withGate(UnaryOperator<Gate> change) {
+    return with(copy -> copy.gate = change.apply(gate));
   }
 
   /** Returns these settings with another minimum of confidence. */
@@ -162,21 +154,6 @@ public record LintSettings(
     return with(copy -> copy.clients.add(client));
   }
 
-  /** Returns these settings with coverage gaps failing the run, or not. */
-  public LintSettings withFailOnGaps(boolean fail) {
-    return with(copy -> copy.failOnGaps = fail);
-  }
-
-  /** Returns these settings with an error for all that a main check could not decide, or not. */
-  public LintSettings withFailOnUnchecked(boolean fail) {
-    return with(copy -> copy.failOnUnchecked = fail);
-  }
-
-  /** Returns these settings with a baseline that needs pruning failing the run, or not. */
-  public LintSettings withFailOnStaleBaseline(boolean fail) {
-    return with(copy -> copy.failOnStaleBaseline = fail);
-  }
-
   /** Returns these settings with reports linking to the rule pages at {@code url}. */
   public LintSettings withDocsUrl(DocsUrl url) {
     return with(copy -> copy.docsUrl = Optional.of(url));
@@ -202,7 +179,7 @@ public record LintSettings(
       // A check that does not run leaves nothing undecided.
       catalogue.names().stream().filter(rule -> MainCheck.of(rule).isPresent()).forEach(kept::add);
     }
-    // Selecting the main checks must not undo failOnUnchecked.
+    // Selecting the main checks must not hide what they could not decide.
     kept.add(MainCheckAccount.RULE);
     Set<String> byName = names.stream().filter(catalogue::contains).collect(Collectors.toSet());
     LintSettings selected = with(copy -> copy.selectedRules = byName);
@@ -250,7 +227,7 @@ public record LintSettings(
 
   /** Returns the findings that {@code fix} and {@code baseline} act on. */
   public ActionScope actionScope() {
-    return new ActionScope(failOn.lowestToActOn(), selectedRules);
+    return new ActionScope(gate.failOn().lowestToActOn(), selectedRules);
   }
 
   /** Returns the severity that is chosen for a rule in a file, given relative to the root. */
@@ -279,12 +256,11 @@ public record LintSettings(
     return new LintSettings(
         copy.excludes,
         copy.includeTests,
-        copy.failOn,
+        copy.gate,
         copy.minimumConfidence,
         copy.kafkaVersion,
         copy.rules,
         copy.clients,
-        copy.failOnGaps,
         copy.docsUrl,
         copy.runtime,
         copy.overrides,
@@ -293,20 +269,17 @@ public record LintSettings(
         copy.strict,
         copy.minimumSeverity,
         copy.selective,
-        copy.selectedRules,
-        copy.failOnUnchecked,
-        copy.failOnStaleBaseline);
+        copy.selectedRules);
   }
 
   private final class MutableCopy {
     List<String> excludes = new ArrayList<>(excludes());
     boolean includeTests = includeTests();
-    FailingLevel failOn = failOn();
+    Gate gate = gate();
     Confidence minimumConfidence = minimumConfidence();
     Optional<KafkaVersion> kafkaVersion = kafkaVersion();
     final Map<String, RuleSetting> rules = new LinkedHashMap<>(rules());
     final List<DeclaredClient> clients = new ArrayList<>(clients());
-    boolean failOnGaps = failOnGaps();
     Optional<DocsUrl> docsUrl = docsUrl();
     RuntimeFacts runtime = runtime();
     List<PathOverride> overrides = overrides();
@@ -315,8 +288,6 @@ public record LintSettings(
     boolean strict = strict();
     boolean selective = selective();
     Set<String> selectedRules = selectedRules();
-    boolean failOnUnchecked = failOnUnchecked();
-    boolean failOnStaleBaseline = failOnStaleBaseline();
     Severity minimumSeverity = minimumSeverity();
   }
 }

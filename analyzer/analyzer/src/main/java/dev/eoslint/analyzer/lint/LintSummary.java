@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param kafkaVersions the version of the Kafka clients that the build files or the settings give
  *     each module that has any, by its folder; {@code unknown} with the assumed one where they give
  *     none
- * @param failOn the lowest severity that fails the run, as its settings say
+ * @param gate what fails the run
  * @param minimumSeverity findings of a lower severity were not looked for
  */
 @Api
@@ -29,7 +29,7 @@ public record LintSummary(
     boolean usesKafka,
     String home,
     Map<String, String> kafkaVersions,
-    FailingLevel failOn,
+    Gate gate,
     @Api Severity minimumSeverity) {
 
   /** Copies the versions. */
@@ -40,5 +40,17 @@ public record LintSummary(
   /** Returns the path of a file as fingerprints and the committed map have it. */
   public String fromHome(String file) {
     return Folders.inside(home, file);
+  }
+
+  LintSummary withGate(Gate other) {
+    return new LintSummary(
+        javaFiles,
+        configurationFiles,
+        analyzedFiles,
+        usesKafka,
+        home,
+        kafkaVersions,
+        other,
+        minimumSeverity);
   }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +49,11 @@ public final class Mistakes {
   private final Map<Site, Set<Site>> safeCalls = new HashMap<>();
   private final Map<Place, Finding> byDefault = new HashMap<>();
 
-  private Mistakes() {}
+  private final Predicate<String> lacksLibraries;
+
+  private Mistakes() {
+    this.lacksLibraries = file -> false;
+  }
 
   /**
    * Takes the problems of each rule, by its name, and the findings that they give without settings
@@ -58,7 +63,9 @@ public final class Mistakes {
       KafkaApplication application,
       Map<String, List<Problem>> problems,
       List<Finding> findings,
-      SettingPlaces profiles) {
+      SettingPlaces profiles,
+      Predicate<String> lacksLibraries) {
+    this.lacksLibraries = lacksLibraries;
     problems.forEach((rule, ofRule) -> {
       for (Problem problem : ofRule) {
         Place place = new Place(rule, problem.site());
@@ -87,6 +94,11 @@ public final class Mistakes {
         .filter(flow -> flow.origin().kind() == Flow.Kind.LISTENER && flow.isTransactional())
         .forEach(flow ->
             kinds.putIfAbsent(flow.entry(), flow.outputs().isEmpty() ? Extent.SINK : Extent.RELAY));
+  }
+
+  /** Returns whether a run that reads the project's jars may find more in a file. */
+  public boolean mayHideInJars(String file) {
+    return lacksLibraries.test(file);
   }
 
   /** Takes the effects of one pipeline or transaction. */

@@ -20,12 +20,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports the places that a main check could not decide. It runs only with failOnUnchecked. */
+/** Reports the places that a main check could not decide. */
 @RuleInfo(
     name = MainCheckAccount.RULE,
-    title = "Main check is undecided, and failOnUnchecked is set",
+    title = "Place that a main check could not decide",
     since = "0.1.0",
-    severity = Severity.ERROR,
+    severity = Severity.WARNING,
+    errorIf = "failOnUnchecked is true",
+    infoIf = "the code visibly applies the cure",
     confidence = Confidence.HIGH,
     tags = {"coverage"})
 final class NotChecked {
@@ -64,7 +66,13 @@ final class NotChecked {
 
   /** Returns the problem of a place. The advice that does not fit into its fix ends its why. */
   private static Problem problem(UncheckedPlace place, Optional<AcceptingComment> comment) {
-    Problem bare = Problem.at(place.site(), place.unknown()).withWhy(place.reason());
+    Problem bare =
+        Problem.at(place.site(), place.unknown())
+            .withWhy(place.reason())
+            .withSeverity(
+                place.items().stream().allMatch(CheckedItem::cureSeen)
+                    ? Severity.INFO
+                    : Severity.WARNING);
     Problem caused = place.fixDetails().cause().map(bare::printedUnder).orElse(bare);
     Problem problem = place.fixDetails().place().map(caused::reviewedAs).orElse(caused);
     Optional<FixDetails.Snippet> code = place.fixDetails().snippet();

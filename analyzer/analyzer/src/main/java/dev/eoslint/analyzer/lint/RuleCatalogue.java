@@ -136,8 +136,8 @@ public final class RuleCatalogue {
             .anyMatch(override -> override.rules().getOrDefault(name, RuleSetting.OFF).on());
   }
 
-  /** A project that turns all rules on has not thereby asked to fail on what was not checked. */
+  /** Returns whether the gate lets a rule run, whatever the settings say of that rule. */
   private static boolean canRun(String rule, LintSettings settings) {
-    return settings.failOnUnchecked() || !rule.equals(MainCheckAccount.RULE);
+    return settings.gate().reportsUnchecked() || !rule.equals(MainCheckAccount.RULE);
   }
 }

@@ -16,9 +16,15 @@ enum SettingKey {
   EXCLUDE("exclude", "Patterns of paths that are not read."),
   FAIL_ON("failOn", "The lowest severity that fails the run."),
   FAIL_ON_GAPS("failOnGaps", "Whether a coverage gap that is not advisory fails the run."),
+  FAIL_ON_INCOMPLETE(
+      "failOnIncomplete",
+      "Whether a file that could not be analyzed fails the run. By default it does, unless it is accepted."),
   FAIL_ON_STALE_BASELINE(
-      "failOnStaleBaseline", "Whether a baseline that needs pruning fails the run."),
-  FAIL_ON_UNCHECKED("failOnUnchecked", "Whether what a main check could not decide is an error."),
+      "failOnStaleBaseline",
+      "Whether a baseline that needs pruning fails the run. By default, only the entry of a fixed mistake does."),
+  FAIL_ON_UNCHECKED(
+      "failOnUnchecked",
+      "Whether all that a main check could not decide is an error. By default it is a warning, unless the code visibly applies the cure."),
   GUARANTEES("guarantees", "The guarantees that pipelines must keep, by id or name."),
   INCLUDE_TESTS("includeTests", "Whether test sources are analyzed."),
   INSTANCES("instances", "How many instances run at once: one number, or one per folder."),
@@ -39,6 +45,7 @@ enum SettingKey {
           DOCS_URL,
           FAIL_ON,
           FAIL_ON_GAPS,
+          FAIL_ON_INCOMPLETE,
           FAIL_ON_STALE_BASELINE,
           FAIL_ON_UNCHECKED,
           INCLUDE_TESTS,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Turns the entries of one settings file into settings and complains about what is wrong. */
 final class SettingsReader {
@@ -92,11 +93,14 @@ final class SettingsReader {
                   rest, entry, "'exclude' takes a list of patterns such as '- \"generated/**\"'.")
               .ifPresent(pattern -> settings = settings.withExcludes(List.of(pattern)));
       case INCLUDE_TESTS -> truth(entry).ifPresent(on -> settings = settings.withIncludeTests(on));
-      case FAIL_ON_GAPS -> truth(entry).ifPresent(on -> settings = settings.withFailOnGaps(on));
+      case FAIL_ON_GAPS ->
+          truth(entry).ifPresent(on -> changeGate(gate -> gate.withFailOnGaps(on)));
       case FAIL_ON_STALE_BASELINE ->
-          truth(entry).ifPresent(on -> settings = settings.withFailOnStaleBaseline(on));
+          truth(entry).ifPresent(on -> changeGate(gate -> gate.withFailOnStaleBaseline(on)));
       case FAIL_ON_UNCHECKED ->
-          truth(entry).ifPresent(on -> settings = settings.withFailOnUnchecked(on));
+          truth(entry).ifPresent(on -> changeGate(gate -> gate.withFailOnUnchecked(on)));
+      case FAIL_ON_INCOMPLETE ->
+          truth(entry).ifPresent(on -> changeGate(gate -> gate.withFailOnIncomplete(on)));
       case STRICT -> truth(entry).ifPresent(on -> settings = settings.withStrict(on));
       case READ_LIBRARIES ->
           truth(entry)
@@ -105,7 +109,7 @@ final class SettingsReader {
       case FAIL_ON ->
           syntax
               .value(entry, FailingLevel.words(), FailingLevel::of)
-              .ifPresent(level -> settings = settings.withFailOn(level));
+              .ifPresent(level -> changeGate(gate -> gate.withFailOn(level)));
       case MINIMUM_CONFIDENCE ->
           syntax
               .value(entry, CONFIDENCES, Confidence::of)
@@ -162,5 +166,9 @@ final class SettingsReader {
             TRUTH_VALUES,
             word -> TRUTH_VALUES.stream().filter(word.toLowerCase(Locale.ROOT)::equals).findFirst())
         .map(Boolean::valueOf);
+  }
+
+  private void changeGate(UnaryOperator<Gate> change) {
+    settings = settings.withGate(change);
   }
 }

@@ -55,6 +55,7 @@ public final class SettingsSchema {
       case EXCLUDE, PEERS -> list(STRING);
       case FAIL_ON -> oneOf(FailingLevel.words());
       case FAIL_ON_GAPS,
+          FAIL_ON_INCOMPLETE,
           FAIL_ON_STALE_BASELINE,
           FAIL_ON_UNCHECKED,
           INCLUDE_TESTS,

@@ -29,7 +29,8 @@ record SuppressionStep(
     RuleRunner runner,
     SourceTree sources,
     ReadApplication read,
-    Optional<ListenerAdviser> adviser) {
+    Optional<ListenerAdviser> adviser,
+    Gate gate) {
   record Result(Suppressions findings, ItemSuppressions items) {}
 
   /**
@@ -53,7 +54,7 @@ record SuppressionStep(
         new Suppressions(new SuppressionReader(sources).read(files), catalogue);
     suppressions.divide(judged);
     ItemSuppressions items =
-        new ItemSuppressions(account, causes, listeners, suppressions, catalogue);
+        new ItemSuppressions(account, causes, listeners, suppressions, catalogue, gate);
     items.reportUnchecked(runner, sources);
     suppressions.divide(
         runner.findings(SuppressionWithoutReason.class, SuppressionWithoutReason.in(suppressions)));

@@ -89,7 +89,8 @@ final class VerdictGaps {
           UNKNOWN_CONDITION,
           NOT_SEARCHED,
           UNKNOWN_CONSUMER,
-          UNPROVEN_INBOX ->
+          UNPROVEN_INBOX,
+          UNTRACED_KEY ->
           Kind.UNDECIDED;
     };
   }

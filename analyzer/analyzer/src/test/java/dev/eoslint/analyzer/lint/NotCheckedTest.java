@@ -71,7 +71,8 @@ final class NotCheckedTest {
             ListenerPlaces.NONE,
             new Suppressions(
                 new SuppressionReader(write(file, lines)).read(List.of(file)), catalogue),
-            catalogue);
+            catalogue,
+            Gate.DEFAULT);
 
     assertThat(items.accountOf(finding -> true, site -> true, site -> true).items())
         .extracting(CheckedItem::outcome)

@@ -80,7 +80,7 @@ final class SettingsFileTest {
             new LintSettings(
                 List.of("**/generated/**", "demo"),
                 true,
-                FailingLevel.ERROR,
+                Gate.DEFAULT.withFailOn(FailingLevel.ERROR),
                 Confidence.HIGH,
                 Optional.of(KafkaVersion.of(3, 9)),
                 Map.of(
@@ -109,7 +109,6 @@ final class SettingsFileTest {
                         Set.of("firstTime"),
                         OptionalInt.empty(),
                         Set.of())),
-                false,
                 Optional.empty(),
                 RuntimeFacts.NONE,
                 List.of(),
@@ -118,9 +117,7 @@ final class SettingsFileTest {
                 false,
                 Severity.INFO,
                 false,
-                Set.of(),
-                false,
-                false));
+                Set.of()));
   }
 
   @ParameterizedTest
@@ -177,7 +174,7 @@ final class SettingsFileTest {
   @ParameterizedTest
   @CsvSource({"error", "Warning", "INFO", "never"})
   void knowsTheFailingLevels(String word) throws Exception {
-    assertThat(read("failOn: " + word).failOn().word()).isEqualToIgnoringCase(word);
+    assertThat(read("failOn: " + word).gate().failOn().word()).isEqualToIgnoringCase(word);
   }
 
   @Test
@@ -304,7 +301,8 @@ final class SettingsFileTest {
   void readsTheEncodingsOfWindowsEditors(Charset encoding) throws Exception {
     Files.write(folder.resolve("eoslint.yml"), "# Größe\nfailOn: never".getBytes(encoding));
 
-    assertThat(SettingsFile.readIn(folder, catalogue()).failOn()).isEqualTo(FailingLevel.NEVER);
+    assertThat(SettingsFile.readIn(folder, catalogue()).gate().failOn())
+        .isEqualTo(FailingLevel.NEVER);
   }
 
   @ParameterizedTest
@@ -312,7 +310,8 @@ final class SettingsFileTest {
   void findsTheLongExtension(String name) throws Exception {
     Files.writeString(folder.resolve(name), "failOn: never");
 
-    assertThat(SettingsFile.readIn(folder, catalogue()).failOn()).isEqualTo(FailingLevel.NEVER);
+    assertThat(SettingsFile.readIn(folder, catalogue()).gate().failOn())
+        .isEqualTo(FailingLevel.NEVER);
   }
 
   @Test
@@ -342,9 +341,11 @@ final class SettingsFileTest {
     assertThat(SettingsFile.readIn(folder, catalogue())).isEqualTo(LintSettings.defaults());
 
     Files.writeString(folder.resolve("eoslint.yml"), "failOn: error");
-    assertThat(SettingsFile.readIn(folder, catalogue()).failOn()).isEqualTo(FailingLevel.ERROR);
+    assertThat(SettingsFile.readIn(folder, catalogue()).gate().failOn())
+        .isEqualTo(FailingLevel.ERROR);
 
     Files.writeString(folder.resolve(".eoslint.yml"), "failOn: never");
-    assertThat(SettingsFile.readIn(folder, catalogue()).failOn()).isEqualTo(FailingLevel.NEVER);
+    assertThat(SettingsFile.readIn(folder, catalogue()).gate().failOn())
+        .isEqualTo(FailingLevel.NEVER);
   }
 }

@@ -98,7 +98,7 @@ public final class TestResults {
         usesKafka,
         "",
         Map.of(),
-        FailingLevel.WARNING,
+        Gate.DEFAULT,
         Severity.INFO);
   }
 

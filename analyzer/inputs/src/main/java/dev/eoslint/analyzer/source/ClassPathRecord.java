@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  */
 public record ClassPathRecord(Path file, List<Path> jars) {
   private static final String NAME = "eoslint/classpath.txt";
+  private static final List<String> OUTPUTS = List.of("target", "build");
   private static final int MAX_SIZE = 1 << 20;
 
   /** What decides the dependencies of the modules in and below its folder. */
@@ -66,7 +67,12 @@ public record ClassPathRecord(Path file, List<Path> jars) {
    * count.
    */
   public static Optional<ClassPathRecord> of(Path module) {
-    return read(module, "target").or(() -> read(module, "build"));
+    return OUTPUTS.stream().flatMap(output -> read(module, output).stream()).findFirst();
+  }
+
+  /** Returns whether a module has a record, even one that does not count. */
+  public static boolean existsIn(Path module) {
+    return OUTPUTS.stream().anyMatch(output -> Disk.isRegularFile(fileIn(module.resolve(output))));
   }
 
   private static Optional<ClassPathRecord> read(Path module, String output) {

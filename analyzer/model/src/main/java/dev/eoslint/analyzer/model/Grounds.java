@@ -112,7 +112,9 @@ public record Grounds(
     /** The code gets records from a consumer that was not found. */
     UNKNOWN_CONSUMER,
     /** A call of an inbox class may change what its work does, or skip a new record. */
-    UNPROVEN_INBOX
+    UNPROVEN_INBOX,
+    /** The key of a write is not seen to come from the record. */
+    UNTRACED_KEY
   }
 
   /** What a failure can do to a record. */

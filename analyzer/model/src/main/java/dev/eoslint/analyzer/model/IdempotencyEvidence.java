@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param grounds what a main check can pass on. Evidence that rests on a name, or on a value of
  *     unknown origin, is accepted without any
  * @param header the name of the HTTP header that holds a key
+ * @param untracedKey whether it is an idempotency key that lacks grounds only because the origin of
+ *     its value is not known
  */
 public record IdempotencyEvidence(
     Site site,
@@ -22,12 +24,13 @@ public record IdempotencyEvidence(
     Optional<FailureDomain> domain,
     Kind kind,
     Optional<PassGrounds.OfCall> grounds,
-    Optional<String> header) {
+    Optional<String> header,
+    boolean untracedKey) {
 
   /** Creates evidence that gives no grounds. */
   public IdempotencyEvidence(
       Site site, String description, boolean accepted, Optional<FailureDomain> domain, Kind kind) {
-    this(site, description, accepted, domain, kind, Optional.empty(), Optional.empty());
+    this(site, description, accepted, domain, kind, Optional.empty(), Optional.empty(), false);
   }
 
   /** Creates evidence that the effect itself carries. */
@@ -43,13 +46,13 @@ public record IdempotencyEvidence(
   /** Returns the same evidence with these grounds. */
   public IdempotencyEvidence giving(PassGrounds.OfCall proven) {
     return new IdempotencyEvidence(
-        site, description, accepted, domain, kind, Optional.of(proven), header);
+        site, description, accepted, domain, kind, Optional.of(proven), header, untracedKey);
   }
 
   /** Returns the same evidence, which is no longer enough for a main check to pass. */
   public IdempotencyEvidence withoutGrounds() {
     return new IdempotencyEvidence(
-        site, description, accepted, domain, kind, Optional.empty(), header);
+        site, description, accepted, domain, kind, Optional.empty(), header, untracedKey);
   }
 
   /** The ways to guard an effect. Later releases may add more. */

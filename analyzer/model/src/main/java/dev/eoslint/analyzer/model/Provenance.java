@@ -33,8 +33,7 @@ public final class Provenance {
             identity.value(),
             identity,
             variable ->
-                (Guess.COMMON_PROPERTY.matches(variable.name())
-                        && !mayBeSetApart(variable, module, application))
+                (isCommonProperty(variable) && !mayBeSetApart(variable, module, application))
                     || namesGroup(variable, module, application)
                     || namesTopic(variable, module, application));
   }
@@ -77,6 +76,11 @@ public final class Provenance {
       return external.defaultValue().filter(Provenance::differs).isPresent();
     }
     return value instanceof Value.PerInstance || value instanceof Value.Random;
+  }
+
+  /** Returns whether a variable is one that replicas share, such as the application's name. */
+  public static boolean isCommonProperty(Value.External variable) {
+    return Guess.COMMON_PROPERTY.matches(variable.name());
   }
 
   static boolean hasCommonPart(Value value) {

@@ -64,11 +64,12 @@ record CallItems(MainFindings findings, Objections objections) {
         passed(effect, site)
             .filter(any -> objection.isEmpty())
             .or(() -> declared(effect, site))
-            .or(() ->
+            .orElseGet(() ->
                 objection
                     .filter(each -> !each.onlyLoss())
-                    .map(each -> disputed(effect, site, each)))
-            .orElseGet(() -> withoutGrounds(effect, site)));
+                    .map(each -> disputed(effect, site, each))
+                    .orElseGet(() -> withoutGrounds(effect, site))
+                    .withCureSeen(objections.doubtOnlyKeyOf(effect))));
   }
 
   /**

@@ -20,6 +20,8 @@ import java.util.function.UnaryOperator;
  * @param findings those that make it fail, before any is suppressed, folded or accepted
  * @param grounds what an item has passed on; only such an item has them
  * @param fixDetails the step as code, and what keeps this item and others from being checked
+ * @param cureSeen whether the code of an item that was not checked visibly applies the cure, and
+ *     only the proof is missing
  */
 public record CheckedItem(
     MainCheck check,
@@ -30,7 +32,8 @@ public record CheckedItem(
     boolean setAside,
     List<Finding> findings,
     Optional<PassGrounds> grounds,
-    FixDetails fixDetails) {
+    FixDetails fixDetails,
+    boolean cureSeen) {
 
   /** How an item ends. Where environments differ, the first of these holds. */
   public enum Outcome {
@@ -69,7 +72,17 @@ public record CheckedItem(
       String step,
       boolean setAside,
       List<Finding> findings) {
-    this(check, site, outcome, reason, step, setAside, findings, Optional.empty(), FixDetails.NONE);
+    this(
+        check,
+        site,
+        outcome,
+        reason,
+        step,
+        setAside,
+        findings,
+        Optional.empty(),
+        FixDetails.NONE,
+        false);
   }
 
   /** Returns the unread class, file or variable that leaves it undecided, if there is one. */
@@ -85,7 +98,12 @@ public record CheckedItem(
 
   CheckedItem reworded(String otherReason, String otherStep, FixDetails other) {
     return new CheckedItem(
-        check, site, outcome, otherReason, otherStep, setAside, findings, grounds, other);
+        check, site, outcome, otherReason, otherStep, setAside, findings, grounds, other, cureSeen);
+  }
+
+  CheckedItem withCureSeen(boolean seen) {
+    return new CheckedItem(
+        check, site, outcome, reason, step, setAside, findings, grounds, fixDetails, seen);
   }
 
   CheckedItem reviewedAs(OpenPlace place) {
@@ -94,7 +112,7 @@ public record CheckedItem(
 
   CheckedItem withFindings(List<Finding> others) {
     return new CheckedItem(
-        check, site, outcome, reason, step, setAside, others, grounds, fixDetails);
+        check, site, outcome, reason, step, setAside, others, grounds, fixDetails, cureSeen);
   }
 
   CheckedItem mapTexts(UnaryOperator<String> change) {
@@ -107,6 +125,7 @@ public record CheckedItem(
         setAside,
         findings,
         grounds,
-        fixDetails.mapTexts(change));
+        fixDetails.mapTexts(change),
+        cureSeen);
   }
 }

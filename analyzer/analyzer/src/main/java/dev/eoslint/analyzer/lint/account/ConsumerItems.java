@@ -228,8 +228,8 @@ record ConsumerItems(KafkaApplication application, ReadApplication read, MainFin
   }
 
   /**
-   * Returns the item of an info. In a pipeline, only a fact makes one, such as an input that is
-   * written without transactions.
+   * Returns the item of an info. In a pipeline, only a fact makes one, such as a listener that
+   * changes nothing.
    */
   private CheckedItem ofInfo(
       Finding info, Items items, boolean local, Consumer consumer, Part part) {

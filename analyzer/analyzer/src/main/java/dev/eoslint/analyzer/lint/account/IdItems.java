@@ -55,7 +55,10 @@ record IdItems(KafkaApplication application, MainFindings findings, List<Deploym
       return Stream.empty();
     } else if (UnknownIds.includes(id, producer, application)) {
       // UndecidedSettings names the expression at which the value is lost, unless that is in a jar.
-      return Stream.of(Items.IDS.notChecked(UnknownIds.gap(id)))
+      return Stream.of(
+              Items.IDS
+                  .notChecked(UnknownIds.gap(id))
+                  .withCureSeen(new UniqueParts(id).includeOutsidePart()))
           .filter(any -> site.library().isPresent());
     } else if (id.fencing() == TransactionalIdentity.Fencing.UNTRACED) {
       return Stream.of(

@@ -30,7 +30,8 @@ record Items(MainCheck check) {
         false,
         List.of(),
         Optional.of(grounds),
-        FixDetails.NONE);
+        FixDetails.NONE,
+        false);
   }
 
   CheckedItem notApplicable(Site site, String reason) {
@@ -60,7 +61,8 @@ record Items(MainCheck check) {
         false,
         List.of(),
         Optional.empty(),
-        fixDetails);
+        fixDetails,
+        false);
   }
 
   CheckedItem notChecked(CoverageGap gap) {

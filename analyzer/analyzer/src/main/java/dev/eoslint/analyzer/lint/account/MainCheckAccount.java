@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param items by place and check. One that has failed keeps only its findings that are still open
  */
 public record MainCheckAccount(boolean surveyed, List<CheckedItem> items) {
-  /** The rule that reports the items which were not checked, with {@code failOnUnchecked}. */
+  /** The rule that reports the items which were not checked. */
   public static final String RULE = "not-checked";
 
   /** Says nothing, not even that there are no transactions. */

@@ -57,6 +57,7 @@ public final class MainCheckSurvey {
                 Comparator.comparing(CheckedItem::site)
                     .thenComparing(CheckedItem::check)
                     .thenComparing(CheckedItem::outcome)
+                    .thenComparing(CheckedItem::cureSeen)
                     .thenComparing(CheckedItem::reason))
             .toList();
     Map<MainFindings.Place, CheckedItem> worst =
@@ -110,7 +111,10 @@ public final class MainCheckSurvey {
             new IdItems(application, findings, everywhere).all(),
             new UndecidedSettings(application, read.withLibraries(), site -> true)
                 .all().stream()
-                    .map(each -> new Items(MainCheck.of(each.setting())).notChecked(each.gap())),
+                    .map(each ->
+                        new Items(MainCheck.of(each.setting()))
+                            .notChecked(each.gap())
+                            .withCureSeen(each.cureSeen())),
             effects.all(),
             new StreamsItems(application, effects).all())
         .flatMap(Function.identity());

@@ -21,6 +21,7 @@ final class Objections {
   private final Set<Site> ofSenders = new HashSet<>();
   private final Set<Site> unreached = new HashSet<>();
   private final Set<Site> untried = new HashSet<>();
+  private final Set<Site> doubtedBeyondKey = new HashSet<>();
   private final Set<Site> guardsElsewhere = new HashSet<>();
 
   /**
@@ -68,21 +69,20 @@ final class Objections {
     grounds.gaps().stream()
         .filter(gap -> gap.kind() == Grounds.GapKind.UNREACHED_CALL)
         .forEach(gap -> unreached.add(gap.site()));
-    grounds
-        .gaps()
-        .forEach(gap ->
-            add(
-                gap.site(),
-                new Objection(
-                    gap.reason(),
-                    Optional.of(gap.remedy()),
-                    gap.doubt() == Grounds.Doubt.LOSS
-                        || gap.kind() == Grounds.GapKind.UNREACHED_CALL)));
-    grounds.weaknesses().stream()
-        .filter(weakness ->
-            weakness.harm() == Grounds.Harm.DUPLICATE || weakness.harm() == Grounds.Harm.REPETITION)
-        .forEach(weakness ->
-            add(weakness.site(), new Objection(weakness.text(), Optional.empty(), false)));
+    for (Grounds.Gap gap : grounds.gaps()) {
+      boolean onlyLoss =
+          gap.doubt() == Grounds.Doubt.LOSS || gap.kind() == Grounds.GapKind.UNREACHED_CALL;
+      add(gap.site(), new Objection(gap.reason(), Optional.of(gap.remedy()), onlyLoss));
+      if (!onlyLoss && gap.kind() != Grounds.GapKind.UNTRACED_KEY) {
+        doubtedBeyondKey.add(gap.site());
+      }
+    }
+    for (Grounds.Weakness weakness : grounds.weaknesses()) {
+      if (weakness.harm() == Grounds.Harm.DUPLICATE || weakness.harm() == Grounds.Harm.REPETITION) {
+        add(weakness.site(), new Objection(weakness.text(), Optional.empty(), false));
+        doubtedBeyondKey.add(weakness.site());
+      }
+    }
   }
 
   private void add(Site call, Objection objection) {
@@ -117,5 +117,14 @@ final class Objections {
   /** Returns whether the search has tried crashes and redeliveries around an effect. */
   boolean haveTried(Effect effect) {
     return redelivered.contains(effect.site()) && !untried.contains(effect.site());
+  }
+
+  /**
+   * Returns whether a call has an idempotency key, and only the origin of its value is in doubt.
+   */
+  boolean doubtOnlyKeyOf(Effect effect) {
+    return effect.evidence().stream().anyMatch(guard -> guard.accepted() && guard.untracedKey())
+        && effect.basis() != Effect.Basis.UNCONFIRMED_KEY
+        && !doubtedBeyondKey.contains(effect.site());
   }
 }

@@ -37,9 +37,14 @@ public record UndecidedSettings(
    *
    * @param ofVerdicts the places at which verdicts have a gap for the setting's key
    * @param plain the gap that an id has because it is unknown at all
+   * @param cureSeen whether it is of an id with a part from outside the repository
    */
   public record Undecided(
-      MainSetting setting, CoverageGap gap, List<Site> ofVerdicts, Optional<CoverageGap> plain) {
+      MainSetting setting,
+      CoverageGap gap,
+      List<Site> ofVerdicts,
+      Optional<CoverageGap> plain,
+      boolean cureSeen) {
 
     /** Returns whether it takes the place of a verdict's gap. */
     public boolean replaces(Grounds.Gap open) {
@@ -85,7 +90,7 @@ public record UndecidedSettings(
                 lost,
                 pipeline.entry(),
                 safe.stepFor(consumer, application)))
-        .map(gap -> new Undecided(setting, gap, ofVerdicts, Optional.empty()));
+        .map(gap -> new Undecided(setting, gap, ofVerdicts, Optional.empty(), false));
   }
 
   /**
@@ -132,7 +137,12 @@ public record UndecidedSettings(
               identity.site(),
               plain.remedy())
               .map(gap ->
-                  new Undecided(MainSetting.TRANSACTIONAL_ID, gap, List.of(), Optional.of(plain)))
+                  new Undecided(
+                      MainSetting.TRANSACTIONAL_ID,
+                      gap,
+                      List.of(),
+                      Optional.of(plain),
+                      new UniqueParts(identity).includeOutsidePart()))
               .stream();
         });
   }
@@ -153,7 +163,8 @@ public record UndecidedSettings(
                         producer.creation(),
                         "Set it after all other settings of the producer, with a part that is unique to each instance.")
                         .stream()))
-        .map(gap -> new Undecided(MainSetting.TRANSACTIONAL_ID, gap, List.of(), Optional.empty()));
+        .map(gap ->
+            new Undecided(MainSetting.TRANSACTIONAL_ID, gap, List.of(), Optional.empty(), false));
   }
 
   /** Returns the gap, which stands at {@code user} if the run does not report on its own place. */

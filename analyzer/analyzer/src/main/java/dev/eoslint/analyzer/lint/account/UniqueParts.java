@@ -25,12 +25,41 @@ record UniqueParts(TransactionalIdentity id) {
                 id.site(),
                 PassGrounds.OfId.UNIQUE_PART,
                 "The id differs between instances, since it includes %s.".formatted(part)))
-        .or(() -> partsOf(id.value()).flatMap(part -> doubtOn(part).stream()).findFirst())
+        .orElseGet(() -> doubt().withCureSeen(includeOutsidePart()));
+  }
+
+  private CheckedItem doubt() {
+    return partsOf(id.value())
+        .flatMap(part -> doubtOn(part).stream())
+        .findFirst()
         .orElseGet(() ->
             Items.IDS.notChecked(
                 id.site(),
                 "The id is one of several values, and not all are seen to differ between instances.",
                 UnknownIds.ADD_UNIQUE_PART));
+  }
+
+  /**
+   * Returns whether each value of the id has a part that is unique, or comes from outside the
+   * repository. A file that was not read and may set that part has an item of its own.
+   */
+  boolean includeOutsidePart() {
+    return isFromOutside(id.value());
+  }
+
+  private boolean isFromOutside(Value value) {
+    return switch (value) {
+      case Value.Composite composite -> composite.parts().stream().anyMatch(this::isFromOutside);
+      case Value.OneOf choice -> inProduction(choice).allMatch(this::isFromOutside);
+      case Value.External variable ->
+          !Value.isUnseenConstant(variable)
+              && !Provenance.isCommonProperty(variable)
+              && variable.example().isEmpty()
+              && variable.defaultValue().map(this::isFromOutside).orElse(true);
+      case Value.PerInstance _ -> true;
+      case Value.Random random -> !random.coarse();
+      case Value.Known _, Value.Unknown _ -> false;
+    };
   }
 
   /** Returns whether Spring Kafka makes it unique, which it does only within listeners. */

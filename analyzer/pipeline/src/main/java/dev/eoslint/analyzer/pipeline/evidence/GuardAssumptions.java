@@ -98,6 +98,7 @@ record GuardAssumptions(FlowCode code, Effect effect, Event event) {
                         .allMatch(guard -> guard.kind() == IdempotencyEvidence.Kind.KEY)))
         .map(insert ->
             Grounds.open(
+                Grounds.GapKind.UNTRACED_KEY,
                 Grounds.Doubt.DUPLICATE,
                 insert.site(),
                 "The key of this write is not seen to come from the record, so a retry may use another.",

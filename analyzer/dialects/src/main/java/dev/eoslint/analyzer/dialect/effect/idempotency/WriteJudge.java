@@ -248,7 +248,8 @@ public final class WriteJudge {
             Optional.empty(),
             key.kind(),
             Optional.empty(),
-            key.header());
+            key.header(),
+            key.agreed() && key.origins().isPartlyUnknown());
     return key.agreed() && key.origins().identifiesRecord()
         ? evidence.giving(PassGrounds.OfCall.KEY_FROM_RECORD)
         : evidence;

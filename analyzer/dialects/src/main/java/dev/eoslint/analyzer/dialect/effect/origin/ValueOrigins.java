@@ -111,6 +111,13 @@ public record ValueOrigins(Set<Origin> parts, String cause) {
         && (parts.contains(Origin.UNKNOWN) || parts.contains(Origin.STORED));
   }
 
+  /** Returns whether a part was not traced, and nothing that is known speaks against the value. */
+  public boolean isPartlyUnknown() {
+    return (isUntraced() || parts.contains(Origin.UNKNOWN))
+        && !parts.contains(Origin.HASH)
+        && flaw().isEmpty();
+  }
+
   /** Returns whether the value is seen to come from the record, and no part of it is unknown. */
   public boolean isOfRecord() {
     return parts.contains(Origin.RECORD) && !parts.contains(Origin.UNKNOWN) && !changesOnRetry();

@@ -7,7 +7,7 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 
 /** Lets the modules of a build pass, one at a time, or fails them. */
-final class Gate {
+final class PassedModules {
 
   private final List<GoalOutput.Failure> passed = new ArrayList<>();
 
