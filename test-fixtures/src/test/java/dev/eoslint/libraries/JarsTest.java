@@ -214,6 +214,20 @@ final class JarsTest {
   }
 
   @Test
+  void aJarWithTooManyClassesIsAGapOnlyIfItWouldBeRead() throws IOException {
+    Map<String, byte[]> classes = new TreeMap<>();
+    IntStream.rangeClosed(0, 20_000).forEach(n -> classes.put("a/C" + n + ".class", new byte[1]));
+    Path idle = Packaging.zip(folder.resolve("idle.jar"), classes);
+    classes.put("a/Text.class", "kafka".getBytes(StandardCharsets.UTF_8));
+    Path needed = Packaging.zip(folder.resolve("needed.jar"), classes);
+
+    assertThat(Outcome.lint(service, Outcome.with(idle, needed, sdk)).coverage().gaps())
+        .map(CoverageGap::reason)
+        .containsExactly(
+            "The library 'needed.jar' has more than 20000 classes, so it was not read.");
+  }
+
+  @Test
   void aDamagedSourcesJarCostsNothing() throws IOException {
     Files.writeString(sdk.resolveSibling("pay-2-sources.jar"), "no zip");
 

@@ -24,6 +24,7 @@ import java.util.zip.ZipEntry;
  */
 public final class Jar implements AutoCloseable {
   private static final int MAX_CLASSES = 20_000;
+  private static final int MAX_LISTED_CLASSES = 5 * MAX_CLASSES;
   private static final long MAX_BYTES = 256L << 20;
   private static final String CLASS = ".class";
 
@@ -138,10 +139,20 @@ public final class Jar implements AutoCloseable {
     classFiles++;
     if (entry.getSize() > Archive.MAX_ENTRY_SIZE) {
       throw pastLimit("a class of more than " + (Archive.MAX_ENTRY_SIZE >> 20) + " MiB");
-    } else if (classFiles > MAX_CLASSES) {
+    } else if (classFiles > MAX_LISTED_CLASSES) {
       throw pastLimit("more than " + MAX_CLASSES + " classes");
     } else if (bytes > MAX_BYTES) {
       throw pastLimit("more than " + (MAX_BYTES >> 20) + " MiB of classes");
+    }
+  }
+
+  /**
+   * Throws if it has too many classes to be read. It can still be opened and searched for Kafka,
+   * which shows whether an application needs its code at all.
+   */
+  void requireReadable() throws UnreadableJarException {
+    if (classFiles > MAX_CLASSES) {
+      throw pastLimit("more than " + MAX_CLASSES + " classes");
     }
   }
 

@@ -65,6 +65,7 @@ public final class Library {
   /** Lists the files of a jar. A class is decompiled only when its text is asked for. */
   public static Library read(Jar jar, ClassPath classPath, LibraryCache cache)
       throws UnreadableJarException {
+    jar.requireReadable();
     Library library = new Library(jar, classPath, cache);
     Optional<Archive> sources =
         SourcesJars.of(jar.location(), classPath.listed()).map(Archive::new);
