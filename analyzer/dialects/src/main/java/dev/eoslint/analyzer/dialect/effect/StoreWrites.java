@@ -114,6 +114,12 @@ record StoreWrites(Invocation call, Draft draft) {
       // Under another key, a retry would only leave a spare entry until it expires.
       return WriteDescription.set();
     }
+    if (key.isUntraced()
+        && !key.changesOnRetry()
+        && !draft.isPartlyUnseen()
+        && PutBacks.include(call)) {
+      return WriteDescription.set();
+    }
     return draft.isPartlyUnseen() && !key.changesOnRetry()
         ? WriteDescription.unknown(Basis.CODE)
         : under(WriteOperation.UPSERT, key);

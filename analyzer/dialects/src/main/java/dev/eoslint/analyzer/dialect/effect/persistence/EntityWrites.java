@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteJudge;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteOperation;
 import dev.eoslint.analyzer.dialect.effect.origin.GeneratedId;
+import dev.eoslint.analyzer.dialect.effect.origin.ValueOrigins;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.AbstractValue.Opaque;
 import dev.eoslint.analyzer.engine.spi.Invocation;
@@ -100,7 +101,8 @@ public final class EntityWrites implements ThirdPartySemantics {
     } else if (invocation.receiver().isEmpty()) {
       return Optional.empty();
     } else if (catalogue.isMarked("entities", type.get().name())) {
-      return onManager(targetOf(EffectKind.ENTITY, type.get()), invocation);
+      Target target = targetOf(EffectKind.ENTITY, type.get());
+      return onAggregates(target, invocation).or(() -> onManager(target, invocation));
     } else if (catalogue.isMarked("documents", type.get().name())) {
       return onManager(targetOf(EffectKind.DOCUMENT, type.get()), invocation);
     }
@@ -244,8 +246,7 @@ public final class EntityWrites implements ThirdPartySemantics {
     callbacks.attach(written.type(), EntityCallbacks.Change.SAVE, invocation);
     boolean updates = operation.startsWith("update");
     WriteDescription write =
-        modified.orElseGet(
-            () -> updates ? WriteDescription.unknown(Basis.CODE) : written.describe());
+        modified.orElseGet(() -> updates ? written.describeUpdate() : written.describe());
     if (write.operation() == WriteOperation.UNKNOWN
         && write.basis() == Basis.CODE
         && (loaded.isOnlyOverwritten(written.foundOrCreated().orElse(entity), invocation)
@@ -364,6 +365,28 @@ public final class EntityWrites implements ThirdPartySemantics {
         takesFirst ? WriteDescription.unknown(Basis.CODE) : WriteDescription.set(),
         result,
         invocation);
+  }
+
+  /** The template of Spring Data JDBC takes the class of the entity after the id. */
+  private Optional<AbstractValue> onAggregates(Target target, Invocation call) {
+    if (!call.typeName().contains(".JdbcAggregate") || call.arguments().isEmpty()) {
+      return Optional.empty();
+    }
+    AbstractValue given = call.arguments().getFirst();
+    Optional<JavaType> type =
+        call.lastArgument().flatMap(AbstractValue::text).map(call.frame().type()::named);
+    return switch (call.method()) {
+      case "deleteById", "deleteAllById", "deleteAll" ->
+          ValueOrigins.ofContent(given, call.state()).isUntraced()
+              ? Optional.empty()
+              : Optional.of(delete(target, type.or(entityIn(given, call)::typeIfOpaque), call));
+      case "update", "updateAll", "saveAll", "insertAll" ->
+          Optional.of(
+              save(target, call.method(), entityIn(given, call), Optional.empty(), given, call));
+      case "findById" -> Optional.of(find(target, type, type, call));
+      case "existsById" -> Optional.of(find(target, type, Optional.empty(), call));
+      default -> Optional.empty();
+    };
   }
 
   private Optional<AbstractValue> onManager(Target target, Invocation invocation) {

@@ -100,6 +100,19 @@ final class WrittenEntity {
         .meeting(mapping.client().conflict(keys.otherKey(), invocation));
   }
 
+  /**
+   * Describes an explicit update, which never adds a row. In Spring Data JDBC it overwrites the row
+   * with the object's id, unless a version makes a retry fail.
+   */
+  WriteDescription describeUpdate() {
+    return mapping.client() == StoreClient.DATA_JDBC
+            && mapping.version().isEmpty()
+            && object.isCreatedHere()
+            && object.identifier().isOfRecord()
+        ? WriteDescription.set()
+        : WriteDescription.unknown(Basis.CODE);
+  }
+
   /** Returns what the model checker needs to know of the save. */
   WriteDetails details() {
     return overtakenDelete().isPresent()
