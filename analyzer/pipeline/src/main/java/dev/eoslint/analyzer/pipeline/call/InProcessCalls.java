@@ -42,6 +42,7 @@ final class InProcessCalls {
     return (call.arguments().isEmpty() && Guess.RELEASING_METHOD.matches(call.method()))
         || call.type().filter(type -> type.is("java.util.function.Predicate")).isPresent()
         || buildsCriterion(call)
+        || bindsParameter(call)
         || (call.reason() == UnfollowedCall.Reason.NOT_IN_VIEW && isHarmlessByName(call));
   }
 
@@ -65,6 +66,22 @@ final class InProcessCalls {
         && Syntax.receiverAt(call.site(), call.frame())
             .filter(Expression.Select.class::isInstance)
             .isPresent();
+  }
+
+  /**
+   * Returns whether it is like {@code ps.setObject(1, id)}, in a lambda that is given {@code ps}.
+   */
+  private static boolean bindsParameter(UnfollowedCall call) {
+    return call.type().isEmpty()
+        && call.arguments().size() > 1
+        && LibraryName.JDBC_PARAMETER_SETTER.matches(call.method())
+        && Syntax.expressionsAround(call.site(), call.frame()).stream()
+            .flatMap(outer -> Syntax.typed(outer, call.frame()).receiver().stream())
+            .anyMatch(template -> template.types().all(InProcessCalls::isOfSpringJdbc));
+  }
+
+  private static boolean isOfSpringJdbc(JavaType type) {
+    return type.name().startsWith("org.springframework.jdbc.");
   }
 
   /** Returns whether a value is a lambda, or an object whose code a library may run as a task. */

@@ -146,13 +146,20 @@ public record UnseenCalls(CallDefaults defaults) {
 
   /**
    * Returns whether a static method gets a buffer to write to, as in {@code ImageIO.write(image,
-   * "png", bytes)}.
+   * "png", bytes)}, or whether the code has made a writer around one.
    */
   static boolean writesToMemory(UnfollowedCall call) {
-    return call.receiver().isEmpty()
-        && call.method().startsWith("write")
-        && Syntax.argumentsAt(call.site(), call.frame())
-            .flatMap(argument -> Syntax.initialiserOf(argument, call.frame()).stream())
+    Stream<Expression> targets =
+        call.receiver().isEmpty()
+            ? Syntax.argumentsAt(call.site(), call.frame())
+            : Syntax.receiverAt(call.site(), call.frame())
+                .flatMap(writer -> Syntax.initialiserOf(writer, call.frame()))
+                .filter(Expression.Creation.class::isInstance)
+                .stream()
+                .flatMap(made -> made.arguments().stream().limit(1));
+    return call.method().startsWith("write")
+        && targets
+            .map(target -> Syntax.initialiserOf(target, call.frame()).orElse(target))
             .anyMatch(value ->
                 value instanceof Expression.Creation made
                     && LibraryName.IN_MEMORY_OUTPUT.matches(made.type().simpleName()));
