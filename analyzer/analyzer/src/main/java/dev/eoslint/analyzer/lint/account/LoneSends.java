@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * one, which an unseen caller may begin.
  */
 record LoneSends(KafkaApplication application, MainFindings findings) {
-  private static final Set<Grounds.GapKind> HIDE_CALLS =
+  static final Set<Grounds.GapKind> HIDE_CALLS =
       Set.of(Grounds.GapKind.UNSEEN_CODE, Grounds.GapKind.ANALYSIS_LIMIT);
 
   /** Returns an item for each file with such sends, at the first that has a call beside it. */

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.analysis.supply.LibraryCallers;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.DeployedModel;
 import dev.eoslint.analyzer.model.Deployment;
@@ -42,7 +43,8 @@ public final class MainCheckSurvey {
                 main.failures(each -> !runs.test(each.rule(), each.site().file())),
                 in(deployed, main, read))
             .toList();
-    UnfollowedItems unfollowed = new UnfollowedItems(read, followed, causes);
+    LibraryCallers libraries = new LibraryCallers(read);
+    UnfollowedItems unfollowed = new UnfollowedItems(read, followed, causes, libraries);
     LostCode lost = new LostCode(read.application().flows(), gaps);
     List<CheckedItem> found =
         Stream.of(
@@ -53,6 +55,7 @@ public final class MainCheckSurvey {
                 new ConsumerItems(read.application(), read, main).ofOtherInfos(followed),
                 unfollowed.all(gaps))
             .flatMap(Function.identity())
+            .map(item -> unlessSupplied(item, libraries))
             .sorted(
                 Comparator.comparing(CheckedItem::site)
                     .thenComparing(CheckedItem::check)
@@ -64,9 +67,17 @@ public final class MainCheckSurvey {
         new TreeMap<>(
             Comparator.comparing(MainFindings.Place::site)
                 .thenComparing(MainFindings.Place::check));
-    Stream.concat(found.stream(), new OwedRows(read, found, lost, causes).missing())
+    Stream.concat(
+            found.stream(),
+            new OwedRows(read, found, lost, causes)
+                .missing()
+                .map(item -> unlessSupplied(item, libraries)))
         .forEach(
             item -> worst.putIfAbsent(new MainFindings.Place(item.check(), item.site()), item));
+    if (worst.values().stream().anyMatch(MainCheckSurvey::isQuestion)
+        && PlainProducers.areAllIn(read, gaps)) {
+      worst.replaceAll((_, item) -> isQuestion(item) ? withoutTransactions(item) : item);
+    }
     Map<Site, SharedCause> byPlace = SharedCause.byPlace(causes);
     return worst.values().stream()
         .map(item -> withCause(unlessOff(item, runs), byPlace, read))
@@ -78,14 +89,36 @@ public final class MainCheckSurvey {
       List<DeployedModel> models, ReadApplication read, List<Finding> findings) {
     MainFindings main = new MainFindings(findings);
     return in(models, main, read)
-        .filter(item -> item.outcome() == CheckedItem.Outcome.NOT_CHECKED)
+        .filter(MainCheckSurvey::isQuestion)
         .map(CheckedItem::site)
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  private static boolean isQuestion(CheckedItem item) {
+    return item.outcome() == CheckedItem.Outcome.NOT_CHECKED;
+  }
+
+  /** Sets a question aside that only the callers of a library can answer. */
+  private static CheckedItem unlessSupplied(CheckedItem item, LibraryCallers callers) {
+    boolean supplied =
+        isQuestion(item)
+            && (item.check() == MainCheck.EFFECTS
+                ? callers.supplyCodeAt(item.site())
+                : callers.supplySettingAt(item.site()));
+    return supplied
+        ? new Items(item.check())
+            .setAside(item.site(), item.reason() + " The callers of this library supply it.")
+        : item;
+  }
+
+  private static CheckedItem withoutTransactions(CheckedItem item) {
+    return new Items(item.check())
+        .notApplicable(item.site(), "No code of this project begins a Kafka transaction.");
+  }
+
   private static CheckedItem withCause(
       CheckedItem item, Map<Site, SharedCause> causes, ReadApplication read) {
-    if (item.outcome() != CheckedItem.Outcome.NOT_CHECKED) {
+    if (!isQuestion(item)) {
       return item;
     }
     return Optional.ofNullable(causes.get(item.site()))

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.analysis.supply.LibraryCallers;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 final class UnfollowedItems {
   private final ReadApplication read;
   private final Modules modules;
+  private final LibraryCallers libraries;
   private final OutsideItems outside;
   private final List<CheckedItem> followed;
   private final List<SharedCause> causes;
@@ -27,7 +29,12 @@ final class UnfollowedItems {
   private final Set<ApplicationModule> withId = new HashSet<>();
 
   /** Takes the items of the model. */
-  UnfollowedItems(ReadApplication read, List<CheckedItem> followed, List<SharedCause> causes) {
+  UnfollowedItems(
+      ReadApplication read,
+      List<CheckedItem> followed,
+      List<SharedCause> causes,
+      LibraryCallers libraries) {
+    this.libraries = libraries;
     this.causes = causes;
     this.read = read;
     this.followed = followed;
@@ -100,7 +107,11 @@ final class UnfollowedItems {
         .forEach(each -> addWithLibraries(each.module(), managed));
     return read.application().flows().stream()
         .filter(flow -> flow.consumer().isEmpty() && !flow.commitsInTransaction())
-        .filter(flow -> !flow.effects().isEmpty() || !flow.unseenWork().gaps().isEmpty())
+        .filter(flow ->
+            !flow.effects().isEmpty()
+                || !flow.unseenWork().gaps().stream()
+                    .map(Grounds.Gap::site)
+                    .allMatch(libraries::supplyCodeAt))
         .flatMap(flow -> flow.grounds().gaps().stream())
         .filter(gap -> gap.kind() == Grounds.GapKind.UNKNOWN_CONSUMER)
         .filter(gap -> managed.contains(moduleOf(gap.site())))

@@ -43,6 +43,7 @@ public final class SettingsDialect implements Dialect {
     private final ModuleContext module;
     private final LoopTransactions loops;
     private final Layers layers;
+    private final ReplacedIds replacedIds = new ReplacedIds();
     private final List<UnusedSettings> maps = new ArrayList<>();
     private Restatements restatements = new Restatements(Set.of());
 
@@ -54,7 +55,7 @@ public final class SettingsDialect implements Dialect {
 
     @Override
     public List<LibrarySemantics> semantics() {
-      return List.of(loops, layers);
+      return List.of(loops, layers, replacedIds);
     }
 
     @Override
@@ -90,7 +91,11 @@ public final class SettingsDialect implements Dialect {
       FactCollector facts = module.facts();
       Definitions definitions = new Definitions(module);
       facts.sightings().forEach(new LostValues(definitions)::assumeIn);
-      definitions.constantIdsInCode().map(ConstantId::new).forEach(facts::see);
+      definitions
+          .constantIdsInCode()
+          .filter(id -> !replacedIds.include(id))
+          .map(ConstantId::new)
+          .forEach(facts::see);
       ClientUse use = ClientUse.of(facts);
       List<UnusedSettings> unused =
           new ArrayList<>(withoutReplacedDefaults(layers.combine(maps, use.origins())));

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
 import dev.eoslint.analyzer.dialect.spring.bean.BoundSettings;
 import dev.eoslint.analyzer.dialect.spring.bean.ConfigLookups;
+import dev.eoslint.analyzer.dialect.spring.bean.NamedBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.PostProcessors;
 import dev.eoslint.analyzer.dialect.spring.bean.SelfStartingBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringBeans;
@@ -92,6 +93,7 @@ final class SpringApplication implements DialectSession {
         containers,
         new SpringKafkaSemantics(module, beans, producers),
         new ConfigLookups(module.configurations()),
+        new NamedBeans(boot.beanFactory()),
         events,
         new Synchronizations(),
         managerUsers,

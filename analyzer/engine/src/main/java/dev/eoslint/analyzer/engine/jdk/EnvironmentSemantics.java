@@ -34,7 +34,6 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
   private static final Set<String> RANDOM_OBJECTS =
       Set.of("java.util.Random", "java.util.SplittableRandom", "java.util.Date");
 
-  /** The name of the runtime is not among them: in a container the process has the same number. */
   private static final Set<String> TIMES_OF_RUNTIME = Set.of("getStartTime", "getUptime");
 
   /** Methods that keep a random value random: what is read from it is new as well. */
@@ -59,6 +58,9 @@ record EnvironmentSemantics(EnvironmentModel environment) implements LibrarySema
     }
     if (invocation.isOn(RUNTIME) && TIMES_OF_RUNTIME.contains(invocation.method())) {
       return random(invocation, "RuntimeMXBean." + invocation.method() + "()");
+    } else if (invocation.calls(RUNTIME, "getName")) {
+      return Optional.of(
+          AbstractValue.of(new Value.PerInstance("name of the JVM", List.of(invocation.site()))));
     }
     Value receiver = invocation.receiver().get().asValue();
     if (receiver instanceof Value.Random random) {

@@ -86,7 +86,7 @@ final class EnvironmentSemanticsTest {
       value = {
         "getStartTime(); <RuntimeMXBean.getStartTime()>",
         "getUptime(); <RuntimeMXBean.getUptime()>",
-        "getName(); ?"
+        "getName(); <name of the JVM>"
       })
   void theRuntimeKnowsWhenItStarted(String method, String expected) {
     assertThat(valueOf("java.lang.management.ManagementFactory.getRuntimeMXBean()." + method))

@@ -47,6 +47,7 @@ public record FlowSemantics(
     Trace trace = facts.trace();
     trace.standsAt(call.frame());
     roles.add(call);
+    unread.noteFollowed(call);
     clients.describe(call).forEach(what -> trace.add(what, call.site(), call.frame()));
 
     if (trace.mayConsume(call.frame())) {

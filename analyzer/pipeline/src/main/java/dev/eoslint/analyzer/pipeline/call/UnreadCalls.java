@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
+import dev.eoslint.analyzer.engine.state.Sources;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.facts.SynchronizedTransactions;
@@ -18,6 +19,7 @@ import dev.eoslint.analyzer.model.UnreadCall;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,8 @@ public final class UnreadCalls {
    */
   private final Map<Site, UnreadCall> outside = new HashMap<>();
 
+  private final Set<MethodSymbol> followed = new HashSet<>();
+
   private record InDatabase(UnreadCall call, List<TransactionBoundary> boundaries) {}
 
   public UnreadCalls(
@@ -57,7 +61,7 @@ public final class UnreadCalls {
   void add(UnfollowedCall call) {
     Frame frame = call.frame();
     boolean inTopology = frame.isIn(KafkaTransactions.Topology.class);
-    if (call.site().library().isPresent()) {
+    if (call.site().library().isPresent() || wasFollowedBefore(call)) {
       return;
     } else if (!inTopology && KafkaTransactions.surround(call.state(), frame)) {
       describe(call)
@@ -74,6 +78,29 @@ public final class UnreadCalls {
     if (!boundaries.isEmpty()) {
       describe(call).ifPresent(unread -> waiting.add(new InDatabase(unread, boundaries)));
     }
+  }
+
+  /** Notes the methods around {@code call}, if they run in a transaction. */
+  void noteFollowed(Invocation call) {
+    if (KafkaTransactions.surround(call)) {
+      followed.addAll(call.frame().entered());
+    }
+  }
+
+  /**
+   * Returns whether a catch block repeats a long call without record data, such as a shutdown, that
+   * was followed in a transaction before. What it does has its rows from that run.
+   */
+  private boolean wasFollowedBefore(UnfollowedCall call) {
+    return call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT
+        && call.frame().handlesException()
+        && Sources.ofAll(call.arguments(), call.state()).isEmpty()
+        && call.arguments().stream()
+            .noneMatch(each -> each.isDecided() || call.state().isCode(each))
+        && Syntax.expressionsAround(call.site(), call.frame()).stream()
+            .filter(code -> code.site().equals(call.site()))
+            .map(code -> Syntax.typed(code, call.frame()).callees())
+            .anyMatch(callees -> !callees.isNone() && callees.all(followed::contains));
   }
 
   /** Records a function of unknown code that a library runs in a transaction, or as its task. */

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,6 +29,14 @@ public final class BeanFactory {
   /** Types of beans that carry settings into bean methods. */
   private static final Set<String> SETTINGS =
       Set.of("java.lang.String", "java.util.Map", "java.util.Properties");
+
+  /** The types of the beans that Spring Boot defines unless the application has its own. */
+  private static final Map<String, String> OF_BOOT =
+      Map.of(
+          "kafkaTemplate", SpringTypes.TEMPLATE,
+          "kafkaProducerFactory", SpringTypes.PRODUCER_FACTORY,
+          "kafkaConsumerFactory", SpringTypes.CONSUMER_FACTORY,
+          "kafkaTransactionManager", SpringTypes.MANAGER);
 
   private final SpringBeans beans;
   private final InjectedProperties properties;
@@ -146,6 +155,20 @@ public final class BeanFactory {
                 owner,
                 at.state(),
                 type -> resolve(point, type, at).or(() -> ownBean(point, type, at))));
+  }
+
+  /** Returns the bean of this name, if it holds settings or is of a type that is followed. */
+  Optional<AbstractValue> named(String name, TypeSymbol user, Execution at) {
+    List<SpringBeans.Bean> named = SpringBeans.visibleFrom(user, beans.seenBy(user).named(name));
+    if (named.isEmpty()) {
+      return Optional.ofNullable(OF_BOOT.get(name))
+          .filter(type -> beans.ofType(SpringTypes.declaredAs(type)).isEmpty())
+          .flatMap(type -> defaults.provide(type, at));
+    }
+    return Optional.of(named.getFirst())
+        .filter(_ -> named.size() == 1)
+        .filter(bean -> SETTINGS.contains(bean.type().name()) || isFollowed(bean.type().name(), at))
+        .map(bean -> create(bean, at));
   }
 
   /** Old versions of Spring inject a map bean only through <code>@Value("#{name}")</code>. */

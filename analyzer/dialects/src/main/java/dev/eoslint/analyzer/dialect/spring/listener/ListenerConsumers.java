@@ -59,12 +59,22 @@ final class ListenerConsumers {
             .isPresent();
   }
 
-  ClientFact of(Listener listener, ListenerContainers.Container container, Execution at) {
+  /**
+   * Returns the consumer of a listener.
+   *
+   * @param ofShareGroup whether it is a share consumer, which has none of the settings of the main
+   *     checks and whose container opens no transaction
+   */
+  ClientFact of(
+      Listener listener,
+      ListenerContainers.Container container,
+      boolean ofShareGroup,
+      Execution at) {
     Optional<ClientFact> factory =
         at.attribute(container.factory(), ContainerSemantics.CONSUMERS)
             .flatMap(AbstractValue::onlyObject)
             .flatMap(facts::client);
-    if (factory.isEmpty()) {
+    if (factory.isEmpty() && !ofShareGroup) {
       facts.addGap(unresolved(listener, container, at));
       unreadInput(listener, container, at).ifPresent(facts::see);
     }

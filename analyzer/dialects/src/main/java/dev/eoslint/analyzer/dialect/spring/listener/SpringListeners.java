@@ -104,7 +104,8 @@ public final class SpringListeners {
       Execution at,
       Interpreter interpreter) {
     Container container = containers.container(listener.main(), factory, at);
-    ClientFact consumer = consumers.of(listener, container, at);
+    ClientFact consumer =
+        consumers.of(listener, container, containers.isOfShareGroup(listener, at), at);
     facts.addConsumer(consumer);
     created.add(consumer);
     Frame.EnclosingScope scope = scope(listener, container, consumer, at);
