@@ -79,6 +79,22 @@ final class OnlyWhatFailsTest {
   }
 
   @Test
+  void whatAcceptsTheHintOnAPodNameStaysValid() throws IOException {
+    project.deploy(2);
+    project.replace(ScratchProject.RELAY, "orders-tx\"", "orders-\" + System.getenv(\"HOSTNAME\")");
+    project.run("baseline", "--fail-on=info", "--min-confidence=low");
+    String stored = project.read(BASELINE);
+
+    assertThat(project.run("--fail-on-stale-baseline").exitCode()).isZero();
+    project.run("baseline");
+    assertThat(project.read(BASELINE)).isEqualTo(stored).contains("random-transactional-id");
+
+    String comment = "// eoslint:ignore[random-transactional-id] short transactions\n";
+    project.replace(ScratchProject.RELAY, "settings.put(", comment + "settings.put(");
+    assertThat(project.findings("--no-baseline")).containsExactly(RADAR + " " + ACKS);
+  }
+
+  @Test
   void theEntryOfAnInfoStays() throws IOException {
     project.run("baseline", "--fail-on=info");
     String stored = project.read(BASELINE);

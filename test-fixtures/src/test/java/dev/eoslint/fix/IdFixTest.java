@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fix of a transactional id edits where the id is set, and no value with other readers. */
 final class IdFixTest {
@@ -130,6 +131,18 @@ final class IdFixTest {
     assertThat(project.rules()).noneMatch(rule -> rule.contains("transactional-id"));
     assertThat(project.replace(PROPERTIES, "${random.uuid}", "local").rules())
         .contains("random-transactional-id");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {HOST, "${HOSTNAME}", "${HOSTNAME:local}"})
+  void anAdvisedIdGetsNoInfoInADeployment(String host) throws Exception {
+    project
+        .listener("")
+        .replace(RELAY, "@KafkaListener(topics = \"orders\", groupId = \"relay\")", "")
+        .write(PROPERTIES, KEY + "=relay-" + host + "-\n")
+        .write("k8s/relay.yaml", deployment("relay"));
+
+    assertThat(project.defaultFindings()).noneMatch(it -> it.rule().contains("transactional-id"));
   }
 
   @Test

@@ -119,7 +119,8 @@ public final class RandomTransactionalId implements Rule {
         .withWhy(BLOCKS_CONSUMERS)
         .withFix("Run the application as a StatefulSet" + orShortenTimeout(identified.producer()))
         .withSeverity(Severity.INFO)
-        .withConfidence(Confidence.MEDIUM)
+        // Our own advice leads to such an id, so this is only a hint.
+        .withConfidence(Confidence.LOW)
         .withRelated(deployment.site(), "the deployment")
         .withRelated(identified.producer().creation(), "the producer");
   }
