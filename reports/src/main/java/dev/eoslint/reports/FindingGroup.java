@@ -118,12 +118,19 @@ record FindingGroup(List<Finding> members) {
     if (review.isPresent()) {
       return String.join(" ", review.get().otherListeners());
     }
+    if (cause().isPresent() && isAtOnePlace()) {
+      return members.stream().map(Finding::why).distinct().collect(Collectors.joining(" ")).strip();
+    }
     String why = first().why();
     return why.isEmpty()
             || cause().isEmpty()
             || members.stream().allMatch(member -> member.why().equals(why))
         ? why
         : "%s (%s)".formatted(why, placeOf(first()));
+  }
+
+  private boolean isAtOnePlace() {
+    return members.stream().allMatch(member -> member.site().equals(first().site()));
   }
 
   ShortPlaces shortPlaces() {
@@ -141,7 +148,7 @@ record FindingGroup(List<Finding> members) {
 
   /** Returns what introduces a fix, with a blank after it; empty if the fix is for all members. */
   String leadOf(List<Finding> some) {
-    return some.size() == members.size() ? "" : scopeOf(some) + " ";
+    return some.size() == members.size() || isAtOnePlace() ? "" : scopeOf(some) + " ";
   }
 
   /** Returns what introduces a fix that is only for some members. */
