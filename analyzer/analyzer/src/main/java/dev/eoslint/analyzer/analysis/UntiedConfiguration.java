@@ -358,10 +358,11 @@ final class UntiedConfiguration {
         value
             .name()
             .map(name ->
-                "This sets %s, which %s is made from, but no client is seen to get it."
+                "This sets %s, which %s is made from, and eoslint cannot tell whether the application runs with it."
                     .formatted(name.name(), setting.key()))
-            .orElseGet(
-                () -> "This may set %s, but no client is seen to get it.".formatted(setting.key())),
+            .orElseGet(() ->
+                "This line names %s, and eoslint cannot tell whether a Kafka client gets its value."
+                    .formatted(setting.key())),
         step);
   }
 

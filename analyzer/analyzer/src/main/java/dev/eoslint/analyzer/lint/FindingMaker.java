@@ -35,8 +35,7 @@ record FindingMaker(LintSettings settings, Predicate<Problem> isPromised) {
 
   private static final int MOST_LINES = 20;
 
-  private static final String LOWERED =
-      "This is only an info because such findings often need no fix. Strict mode makes it a warning.";
+  private static final String LOWERED = "Strict mode makes this a warning.";
   private static final String UNPROVEN = "So it is only an info. Strict mode makes it a warning.";
 
   private static final Comparator<Finding> WORST_FIRST =

@@ -49,7 +49,7 @@ record MitigationPolicy(
     return new MitigationPolicy(flows, loadGenerators, flow -> false, isLocalSetting, newer);
   }
 
-  /** Returns the problem as an info that says why, or unchanged if more is at stake. */
+  /** Returns the problem as an info, or unchanged if more is at stake. */
   Problem weigh(Problem said, RuleDescription rule) {
     Problem problem = newer.weigh(said, rule);
     // A broken promise fails the build wherever it is made.
@@ -123,7 +123,7 @@ record MitigationPolicy(
       case DELIBERATE -> "This is only an info because it looks deliberate.";
       case SIDE_WORK ->
           "This is only an info because the names suggest something nonessential, such as an alert or a cache.";
-      case NOT_PROMISED -> "This is only an info because the pipeline promises no guarantee.";
+      case NOT_PROMISED -> "";
       case LOCAL_USE -> "This is only an info because it seems to be for local use or tests.";
     };
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint.account;
 
+import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Repetition;
@@ -224,9 +225,12 @@ record CallItems(MainFindings findings, Objections objections) {
   private static String doubtOf(IdempotencyEvidence guard, Effect effect) {
     Site place = guard.site();
     String where = place.equals(effect.site()) ? "" : " (%s)".formatted(place.briefly());
+    String doubt =
+        guard.header().filter(IdempotencyNames::isTracingHeader).isPresent()
+            ? "which usually only traces a request"
+            : "whose value could not be traced to the record";
     return guard.kind() == IdempotencyEvidence.Kind.KEY
-        ? "'%s' has %s%s, which is not seen to be an idempotency key from the record."
-            .formatted(effect.call(), guard.description(), where)
+        ? "'%s' has %s%s, %s.".formatted(effect.call(), guard.description(), where, doubt)
         : "'%s' has a guard that is not seen to stop every retry: %s%s."
             .formatted(effect.call(), guard.description(), where);
   }

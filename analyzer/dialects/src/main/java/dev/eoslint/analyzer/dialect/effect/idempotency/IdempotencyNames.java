@@ -25,9 +25,12 @@ public final class IdempotencyNames {
 
   /** As {@link #isKeyHeader}, without the request ids that interceptors add for tracing. */
   public static boolean isExplicitKeyHeader(String name) {
-    return isKeyHeader(name)
-        && !isPrecondition(name)
-        && !Guess.TRACING_HEADER.matches(Words.joined(name));
+    return isKeyHeader(name) && !isPrecondition(name) && !isTracingHeader(name);
+  }
+
+  /** Returns whether a header of this name usually only traces a request. */
+  public static boolean isTracingHeader(String name) {
+    return Guess.TRACING_HEADER.matches(Words.joined(name));
   }
 
   /**
