@@ -23,6 +23,7 @@ interface Weakness extends Statement {
 
 interface Verdict {
   verdict: Guarantee;
+  dropsRecords?: boolean;
   evidence: Statement[];
   weaknesses: Weakness[];
   assumptions: Statement[];
@@ -61,6 +62,7 @@ interface Route {
   pipelines: string[];
   destination: string;
   verdict: Guarantee;
+  dropsRecords?: boolean;
   weakestLink: string;
 }
 
@@ -127,6 +129,7 @@ interface DiagramNode {
   /** Where its code is; empty for a topic. */
   place: string;
   verdict?: Guarantee;
+  dropsRecords?: boolean;
   mechanism: string;
   ofPeer?: boolean;
   box: Box;
@@ -136,6 +139,7 @@ interface DiagramEdge {
   from: number;
   to: number;
   verdict?: Guarantee;
+  dropsRecords?: boolean;
   points: string;
   label?: Box;
 }
@@ -148,6 +152,10 @@ interface Diagram {
 }
 
 interface PageData {
+  /** Empty if the build files give it no name. */
+  project: string;
+  /** What the asterisk of a verdict means; empty if none has one. */
+  dropNote: string;
   firstView: 'map' | 'findings';
   verdicts: { verdict: Guarantee; name: string; meaning: string }[];
   summary: string;
@@ -162,8 +170,6 @@ interface PageData {
   };
   diagrams: Diagram[];
   mainChecks: CheckedItem[];
-  /** The number in the summary, where a repeated mistake counts once. */
-  findingCount: number;
   groups: FindingGroup[];
   accepted: Finding[];
   suppressed: Finding[];
@@ -184,6 +190,7 @@ interface Arrow {
   from: Vertex;
   to: Vertex;
   verdict: Guarantee | undefined;
+  dropsRecords: boolean | undefined;
   element: SVGElement;
 }
 

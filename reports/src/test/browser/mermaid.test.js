@@ -32,8 +32,8 @@ test('Mermaid draws topics, pipelines and external systems', async () => {
     await drawnLabels(SHOP),
     unwrapped([
       'Billing.on\nlistener in orders\nat-least-once',
-      'Pricing.on\nlistener in orders\nexactly-once',
-      'Stock.on\nlistener in warehouse\neffectively-once',
+      'Pricing.on\nlistener in orders\nexactly-once*',
+      'Stock.on\nlistener in warehouse\neffectively-once*',
       'deliveries',
       'invoices',
       'orders',

@@ -19,8 +19,8 @@ test('verdicts are told by label', () =>
     assert.deepEqual(await shownPipelines(page), ['Billing.on', 'Pricing.on', 'Stock.on']);
     assert.deepEqual(await page.locator('.pipeline .label').allTextContents(), [
       'at-least-once',
-      'exactly-once',
-      'effectively-once',
+      'exactly-once*',
+      'effectively-once*',
     ]);
     assert.equal(await page.locator('.diagram .zone').count(), 1);
   }));
@@ -44,7 +44,7 @@ test('a click shows evidence, and findings with their code', () =>
 
 test('filters narrow the map and the table', () =>
   visit(browser, shop, async (page) => {
-    const exactlyOnce = page.getByRole('button', { name: 'exactly-once: 1' });
+    const exactlyOnce = page.getByRole('button', { name: 'exactly-once*: 1' });
     await exactlyOnce.click();
     assert.deepEqual(await shownPipelines(page), ['Pricing.on']);
     assert.equal(await page.locator('.diagram:visible').count(), 1);

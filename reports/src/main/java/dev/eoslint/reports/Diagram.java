@@ -41,6 +41,7 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
       String title,
       String detail,
       Optional<Guarantee> guarantee,
+      boolean dropsRecords,
       String mechanism,
       boolean ofPeer) {}
 
@@ -49,7 +50,8 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
    *
    * @param guarantee that of an output or effect; empty for an input
    */
-  record Edge(Node from, Node to, Optional<Guarantee> guarantee, String mechanism) {}
+  record Edge(
+      Node from, Node to, Optional<Guarantee> guarantee, boolean dropsRecords, String mechanism) {}
 
   /** Returns the connected parts of a map, the largest first, and those of peers alone last. */
   static List<Diagram> allOf(GuaranteeMap map) {
@@ -100,14 +102,19 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
       for (Topic input : pipeline.inputs()) {
         Node topic = node(input, pipeline.id() + "<-" + input.name());
         nodes.add(topic);
-        edges.add(new Edge(topic, box, Optional.empty(), ""));
+        edges.add(new Edge(topic, box, Optional.empty(), false, ""));
       }
       nodes.add(box);
       for (OutputVerdict output : pipeline.outputs()) {
         Node topic = node(output.topic(), output.id());
         nodes.add(topic);
         edges.add(
-            new Edge(box, topic, Optional.of(output.verdict().guarantee()), output.mechanism()));
+            new Edge(
+                box,
+                topic,
+                Optional.of(output.verdict().guarantee()),
+                output.verdict().dropsRecords(),
+                output.mechanism()));
       }
       for (EffectVerdict effect : pipeline.effects()) {
         Optional<Guarantee> guarantee = Optional.of(effect.verdict().guarantee());
@@ -118,10 +125,12 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
                 effect.system(),
                 effect.call(),
                 guarantee,
+                effect.verdict().dropsRecords(),
                 effect.mechanism(),
                 pipeline.peer().isPresent());
         nodes.add(system);
-        edges.add(new Edge(box, system, guarantee, effect.mechanism()));
+        edges.add(
+            new Edge(box, system, guarantee, effect.verdict().dropsRecords(), effect.mechanism()));
       }
     }
     return new Diagram(List.copyOf(pipelines), List.copyOf(nodes), List.copyOf(edges));
@@ -135,6 +144,7 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
         pipeline.name(),
         pipeline.peer().map("peer %s: "::formatted).orElse("") + pipeline.kind().label() + module,
         Optional.of(pipeline.verdict().guarantee()),
+        pipeline.verdict().dropsRecords(),
         "",
         pipeline.peer().isPresent());
   }
@@ -147,6 +157,7 @@ record Diagram(List<PipelineVerdict> pipelines, List<Node> nodes, List<Edge> edg
         topic.name(),
         topic.resolved() ? "" : "name not resolved",
         Optional.empty(),
+        false,
         "",
         false);
   }

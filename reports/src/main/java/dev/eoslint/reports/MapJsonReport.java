@@ -114,6 +114,7 @@ record MapJsonReport(String toolVersion) implements Report {
       strings(json, "topics", route.topics());
       json.writeStringField("destination", route.destination());
       json.writeStringField("verdict", route.guarantee().label());
+      drops(map.dropsRecordsOn(route));
       json.writeStringField("weakestLink", route.weakestLink());
       List<String> peers =
           route.pipelines().stream()
@@ -152,6 +153,7 @@ record MapJsonReport(String toolVersion) implements Report {
     private void verdict(Verdict verdict) throws IOException {
       Grounds grounds = verdict.grounds();
       json.writeStringField("verdict", verdict.guarantee().label());
+      drops(verdict.dropsRecords());
       objects(json, "evidence", grounds.evidence(), it -> statement(it.text(), it.site()));
       objects(
           json,
@@ -172,6 +174,12 @@ record MapJsonReport(String toolVersion) implements Report {
             json.writeStringField("remedy", gap.remedy());
             location(json, gap.site());
           });
+    }
+
+    private void drops(boolean records) throws IOException {
+      if (records) {
+        json.writeBooleanField("dropsRecords", true);
+      }
     }
 
     private void statement(String text, Site site) throws IOException {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class MapMarkdownReport implements Report {
 
   /** It grows when the same verdicts give another page. */
-  static final int FORMAT_VERSION = 6;
+  static final int FORMAT_VERSION = 7;
 
   static final String MARKER = "<!-- eoslint map, format ";
 
@@ -77,6 +77,9 @@ final class MapMarkdownReport implements Report {
             map.routes().stream()
                 .filter(route -> ids.contains(route.pipelines().get(0)))
                 .map(route -> row(route, map)))
+        + (pipelines.stream().anyMatch(MapRow::isMarked)
+            ? "\n\\" + VerdictWords.DROP_NOTE + "\n"
+            : "")
         + pipelines.stream().map(pipeline -> notes(pipeline, run)).collect(joining());
   }
 
@@ -89,15 +92,19 @@ final class MapMarkdownReport implements Report {
                 code(MapRow.nameOf(pipeline)),
                 reads,
                 row.target().isEmpty() ? "" : code(row.target()) + row.systemSuffix(),
-                "**" + row.guarantee().label() + "**",
+                bold(row.label()),
                 wordByWord(row.mechanism())));
   }
 
   private static List<String> row(Route route, GuaranteeMap map) {
     return List.of(
         MapRow.stopsOf(route, map).stream().map(MarkdownText::code).collect(joining(" → ")),
-        "**" + route.guarantee().label() + "**",
+        bold(MapRow.labelOf(route, map)),
         MapRow.weakestLinkOf(route, map).map(MarkdownText::code).orElse(""));
+  }
+
+  private static String bold(String label) {
+    return "**" + label.replace("*", "\\*") + "**";
   }
 
   private static String table(List<String> heading, Stream<List<String>> rows) {

@@ -46,6 +46,7 @@ final class MapPageData {
 
   void write(String toolVersion, MapHtmlReport.View firstView) throws IOException {
     json.writeStartObject();
+    json.writeStringField("project", result.guarantees().neighborhood().project().orElse(""));
     json.writeStringField("firstView", Wording.identifier(firstView));
     objects(json, "verdicts", List.of(Guarantee.values()), this::words);
     json.writeStringField(
@@ -56,11 +57,12 @@ final class MapPageData {
             ? result.coverage().allGaps()
             : result.coverage().gaps();
     json.writeStringField("gapSummary", gaps.isEmpty() ? "" : SummaryLine.ofGaps(gaps));
+    boolean drops = result.guarantees().withPeers().pipelines().stream().anyMatch(MapRow::isMarked);
+    json.writeStringField("dropNote", drops ? VerdictWords.DROP_NOTE : "");
     json.writeFieldName("map");
     new MapJsonReport(toolVersion).write(result, json);
     objects(json, "diagrams", Diagram.allOf(result.guarantees().withPeers()), this::diagram);
     JsonFields.mainChecks(json, result.coverage().mainChecks().items());
-    json.writeNumberField("findingCount", result.findings().size());
     objects(
         json, "groups", FindingGroup.of(result.inReadingOrder(), new Sources(result)), this::group);
     objects(
@@ -211,7 +213,7 @@ final class MapPageData {
     json.writeStringField("title", label.title());
     json.writeStringField("detail", label.detail());
     json.writeStringField("place", label.place());
-    verdict(node.guarantee());
+    verdict(node.guarantee(), node.dropsRecords());
     json.writeStringField("mechanism", node.mechanism());
     if (node.ofPeer()) {
       json.writeBooleanField("ofPeer", true);
@@ -222,7 +224,7 @@ final class MapPageData {
   private void edge(Diagram.Edge edge, Arrow arrow, Diagram diagram) throws IOException {
     json.writeNumberField("from", diagram.nodes().indexOf(edge.from()));
     json.writeNumberField("to", diagram.nodes().indexOf(edge.to()));
-    verdict(edge.guarantee());
+    verdict(edge.guarantee(), edge.dropsRecords());
     json.writeStringField(
         "points", arrow.points().stream().map(it -> it.x() + "," + it.y()).collect(joining(" ")));
     if (arrow.label().isPresent()) {
@@ -230,9 +232,10 @@ final class MapPageData {
     }
   }
 
-  private void verdict(Optional<Guarantee> guarantee) throws IOException {
+  private void verdict(Optional<Guarantee> guarantee, boolean dropsRecords) throws IOException {
     if (guarantee.isPresent()) {
       json.writeStringField("verdict", guarantee.get().label());
+      json.writeBooleanField("dropsRecords", dropsRecords);
     }
   }
 

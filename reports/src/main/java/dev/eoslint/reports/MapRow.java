@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import dev.eoslint.analyzer.model.guarantee.Route;
+import dev.eoslint.analyzer.model.guarantee.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,7 +16,25 @@ import java.util.stream.Stream;
  * @param target the topic or the call; empty in the only row of a pipeline that writes nothing
  * @param system the external system; empty for a topic
  */
-record MapRow(String id, String target, String system, Guarantee guarantee, String mechanism) {
+record MapRow(String id, String target, String system, Verdict verdict, String mechanism) {
+
+  Guarantee guarantee() {
+    return verdict.guarantee();
+  }
+
+  String label() {
+    return VerdictWords.label(guarantee(), verdict.dropsRecords());
+  }
+
+  static String labelOf(Route route, GuaranteeMap map) {
+    return VerdictWords.label(route.guarantee(), map.dropsRecordsOn(route));
+  }
+
+  /** Returns whether the label of any of a pipeline's rows has an asterisk. */
+  static boolean isMarked(PipelineVerdict pipeline) {
+    return pipeline.verdict().dropsRecords()
+        || of(pipeline).stream().anyMatch(row -> row.verdict.dropsRecords());
+  }
 
   /** Returns at least one row, and one more if the pipeline is weaker than its known writes. */
   static List<MapRow> of(PipelineVerdict pipeline) {
@@ -23,36 +42,26 @@ record MapRow(String id, String target, String system, Guarantee guarantee, Stri
         Stream.concat(
                 pipeline.outputs().stream()
                     .map(it ->
-                        new MapRow(
-                            it.id(),
-                            it.topic().name(),
-                            "",
-                            it.verdict().guarantee(),
-                            it.mechanism())),
+                        new MapRow(it.id(), it.topic().name(), "", it.verdict(), it.mechanism())),
                 pipeline.effects().stream()
                     .map(it ->
-                        new MapRow(
-                            it.id(),
-                            it.call(),
-                            it.system(),
-                            it.verdict().guarantee(),
-                            it.mechanism())))
+                        new MapRow(it.id(), it.call(), it.system(), it.verdict(), it.mechanism())))
             .toList();
     Guarantee whole = pipeline.verdict().guarantee();
     if (rows.isEmpty()) {
-      return List.of(new MapRow(pipeline.id(), "", "", whole, ""));
+      return List.of(new MapRow(pipeline.id(), "", "", pipeline.verdict(), ""));
     }
     boolean hidesWeakness =
         whole == Guarantee.UNKNOWN
-            ? rows.stream().noneMatch(row -> row.guarantee == whole)
+            ? rows.stream().noneMatch(row -> row.guarantee() == whole)
             : Stream.of(Grounds.Harm.values())
                 .anyMatch(harm ->
                     !whole.rulesOut(harm)
-                        && rows.stream().allMatch(row -> row.guarantee.rulesOut(harm)));
+                        && rows.stream().allMatch(row -> row.guarantee().rulesOut(harm)));
     return hidesWeakness
         ? Stream.concat(
                 rows.stream(),
-                Stream.of(new MapRow(pipeline.id(), "(anything else)", "", whole, "")))
+                Stream.of(new MapRow(pipeline.id(), "(anything else)", "", pipeline.verdict(), "")))
             .toList()
         : rows;
   }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.guarantee.Guarantee;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
+import dev.eoslint.analyzer.model.guarantee.PipelineVerdict;
 import java.util.Arrays;
 import java.util.List;
 
@@ -31,8 +32,22 @@ public final class MapSummary {
     return counted(map.pipelines().size(), "pipeline")
         + Arrays.stream(Guarantee.values())
             .filter(guarantee -> count(map, guarantee) > 0)
-            .map(guarantee -> count(map, guarantee) + " " + guarantee.label())
+            .map(guarantee -> phrase(map, guarantee))
             .collect(joining(", ", ": ", "."));
+  }
+
+  private static String phrase(GuaranteeMap map, Guarantee guarantee) {
+    long all = count(map, guarantee);
+    long dropping =
+        map.pipelines().stream()
+            .map(PipelineVerdict::verdict)
+            .filter(verdict -> verdict.guarantee() == guarantee && verdict.dropsRecords())
+            .count();
+    String share = dropping == all ? "" : dropping + " ";
+    return all
+        + " "
+        + guarantee.label()
+        + (dropping == 0 ? "" : " (" + share + "unless a record is dropped)");
   }
 
   /** Returns a further sentence, or nothing without peers. */

@@ -55,6 +55,7 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
                 table(
                     List.of("VERDICT", "WEAKEST LINK", "END TO END"),
                     map.routes().stream().map(route -> row(route, map)).toList()),
+                drops(map),
                 failures(result),
                 gaps(result),
                 advice(result),
@@ -80,7 +81,7 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
             line < writes.size() ? Optional.of(writes.get(line)) : Optional.empty();
         rows.add(
             List.of(
-                write.map(row -> row.guarantee().label()).orElse(""),
+                write.map(MapRow::label).orElse(""),
                 line == 0 ? pipeline.peer().orElse("") : "",
                 line == 0 ? pipeline.name() : "",
                 line < reads.size() ? reads.get(line) : line == 0 ? NOTHING : "",
@@ -112,7 +113,7 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
 
   private static List<String> row(Route route, GuaranteeMap map) {
     return List.of(
-        route.guarantee().label(),
+        MapRow.labelOf(route, map),
         MapRow.weakestLinkOf(route, map).orElse(NOTHING),
         String.join(" -> ", MapRow.stopsOf(route, map)));
   }
@@ -142,6 +143,19 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
     return body.isEmpty()
         ? ""
         : lines.stream().map(line -> line.toString().stripTrailing() + "\n").collect(joining());
+  }
+
+  /** Explains the asterisks, with each assumption behind them once. */
+  private static String drops(GuaranteeMap map) {
+    String assumptions =
+        map.pipelines().stream()
+            .filter(MapRow::isMarked)
+            .flatMap(pipeline -> pipeline.verdict().grounds().assumptions().stream())
+            .filter(Grounds.Assumption::dropsRecords)
+            .map(assumption -> "  " + Printable.oneLine(assumption.text()) + "\n")
+            .distinct()
+            .collect(joining());
+    return assumptions.isEmpty() ? "" : VerdictWords.DROP_NOTE + " It assumes:\n" + assumptions;
   }
 
   /**

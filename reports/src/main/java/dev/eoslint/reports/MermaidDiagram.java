@@ -82,7 +82,12 @@ final class MermaidDiagram {
     String shape =
         switch (node.kind()) {
           case TOPIC -> "([\"" + label + "\"])";
-          case PIPELINE -> "[\"" + label + "<br>" + node.guarantee().orElseThrow().label() + "\"]";
+          case PIPELINE ->
+              "[\""
+                  + label
+                  + "<br>"
+                  + escaped(VerdictWords.label(node.guarantee().orElseThrow(), node.dropsRecords()))
+                  + "\"]";
           case EFFECT -> "{{\"" + label + "\"}}";
         };
     String style = node.guarantee().map(it -> ":::" + className(it)).orElse("");
@@ -100,7 +105,11 @@ final class MermaidDiagram {
             ? "-.->"
             : guarantee == Guarantee.EXACTLY_ONCE ? "==>" : "-->";
     String mechanism = edge.mechanism().isEmpty() ? "" : "<br>" + escaped(edge.mechanism());
-    return line + "|\"" + guarantee.label() + mechanism + "\"|";
+    return line
+        + "|\""
+        + escaped(VerdictWords.label(guarantee, edge.dropsRecords()))
+        + mechanism
+        + "\"|";
   }
 
   /** Only the outline has a color, so that the text is readable in any theme. */

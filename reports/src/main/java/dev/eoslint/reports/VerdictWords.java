@@ -4,7 +4,16 @@ import dev.eoslint.analyzer.model.guarantee.Guarantee;
 
 /** Verdicts in running text and on badges, where no column title says that they are verdicts. */
 final class VerdictWords {
+  /** What the asterisk of {@link #label} means. */
+  static final String DROP_NOTE =
+      "* Unless a record is dropped, which the framework is set up to do after some failures.";
+
   private VerdictWords() {}
+
+  /** Returns the word for a verdict, with an asterisk if records can be dropped all the same. */
+  static String label(Guarantee verdict, boolean dropsRecords) {
+    return verdict.label() + (dropsRecords ? "*" : "");
+  }
 
   /** A bare "none" or "unknown" beside a name reads as "nobody" or "an unknown one". */
   static String name(Guarantee verdict) {

@@ -114,7 +114,11 @@ record WhyText(Why why, String file, boolean oneLine) {
   private static String heading(PipelineVerdict pipeline) {
     Guarantee verdict = pipeline.verdict().guarantee();
     return "Pipeline %s: %s. %s"
-        .formatted(describe(pipeline), VerdictWords.name(verdict), VerdictWords.meaning(verdict));
+        .formatted(
+            describe(pipeline),
+            VerdictWords.name(verdict)
+                + (pipeline.verdict().dropsRecords() ? ", unless a record is dropped" : ""),
+            VerdictWords.meaning(verdict));
   }
 
   private List<String> explanation(Inspection pipeline) {

@@ -34,7 +34,7 @@ final class BoxLabelsTest {
     return loops.stream()
         .map(it ->
             new Diagram.Node(
-                Diagram.Kind.PIPELINE, it.id(), it.name(), "", Optional.empty(), "", false))
+                Diagram.Kind.PIPELINE, it.id(), it.name(), "", Optional.empty(), false, "", false))
         .map(node -> labels.of(node).place())
         .toList();
   }

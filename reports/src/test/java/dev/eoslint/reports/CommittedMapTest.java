@@ -43,10 +43,10 @@ final class CommittedMapTest {
 
   @Test
   void namesAnotherFormatAndAForeignFile() throws IOException {
-    assertThat(whyStale(MAP.replace("format 6", "format 7")))
-        .endsWith("has format 7, and this release of eoslint writes format 6.");
-    assertThat(whyStale(MAP.replace("format 6", "format 5")))
-        .endsWith("has format 5, and this release of eoslint writes format 6.");
+    assertThat(whyStale(MAP.replace("format 7", "format 8")))
+        .endsWith("has format 8, and this release of eoslint writes format 7.");
+    assertThat(whyStale(MAP.replace("format 7", "format 5")))
+        .endsWith("has format 5, and this release of eoslint writes format 7.");
     assertThat(whyStale("")).endsWith("was not written by 'eoslint map'.");
   }
 }

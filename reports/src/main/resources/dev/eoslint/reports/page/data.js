@@ -6,9 +6,12 @@ const data = JSON.parse(part('#data', HTMLScriptElement).text, (key, value) =>
 
 const MEANINGS = new Map(data.verdicts.map(({ verdict, meaning }) => [verdict, meaning]));
 
-/** @param {Guarantee} verdict */
-function verdictName(verdict) {
-  return data.verdicts.find((each) => each.verdict === verdict)?.name ?? verdict;
+/**
+ * @param {Guarantee} verdict
+ * @param {boolean} [dropsRecords]
+ */
+function verdictName(verdict, dropsRecords) {
+  return (data.verdicts.find((each) => each.verdict === verdict)?.name ?? verdict) + (dropsRecords ? '*' : '');
 }
 
 const placesById = new Map(

@@ -51,8 +51,12 @@ function detailsOf(vertex, open) {
  * @param {OpenPipeline} open
  */
 function topicDetails(topic, open) {
-  /** @type {(pipeline: Vertex, verdict: Guarantee | undefined) => Content[]} */
-  const item = (pipeline, verdict) => [pipelineLink(pipeline.id, open), ' ', verdict && badge(verdict)];
+  /** @type {(pipeline: Vertex, judged: Arrow | Vertex) => Content[]} */
+  const item = (pipeline, { verdict, dropsRecords }) => [
+    pipelineLink(pipeline.id, open),
+    ' ',
+    verdict && badge(verdict, dropsRecords),
+  ];
   const isResolved = topic.detail === '';
   /** @param {string} verb */
   const nobody = (verb) =>
@@ -66,11 +70,11 @@ function topicDetails(topic, open) {
     html('p', { class: 'muted' }, isResolved ? 'topic' : `topic, ${topic.detail}`),
     titledList(
       'Written by',
-      topic.incoming.map((arrow) => item(arrow.from, arrow.verdict)),
+      topic.incoming.map((arrow) => item(arrow.from, arrow)),
     ) || nobody('writes'),
     titledList(
       'Read by',
-      topic.outgoing.map((arrow) => item(arrow.to, arrow.to.verdict)),
+      topic.outgoing.map((arrow) => item(arrow.to, arrow.to)),
     ) || nobody('reads'),
   ];
 }
@@ -89,7 +93,7 @@ function pipelineDetails(vertex, effectId, open) {
   return [
     html('h2', {}, pipeline.name),
     html('p', { class: 'muted' }, `${vertex.detail}; framework: ${pipeline.framework}`, position(pipeline.location)),
-    html('p', {}, badge(pipeline.verdict), ' ', MEANINGS.get(pipeline.verdict)),
+    html('p', {}, badge(pipeline.verdict, pipeline.dropsRecords), ' ', MEANINGS.get(pipeline.verdict)),
     pipeline.peer !== undefined &&
       html('p', { class: 'muted' }, `From the map of ${pipeline.peer}. Its files and details are in that repository.`),
     titledList(
@@ -154,7 +158,12 @@ function writeDetails(write, unfolded) {
   return html(
     'details',
     { 'data-verdict': write.verdict, ...(unfolded && { open: '' }) },
-    html('summary', {}, targetItem(write), html('div', {}, badge(write.verdict), ` ${write.mechanism}`)),
+    html(
+      'summary',
+      {},
+      targetItem(write),
+      html('div', {}, badge(write.verdict, write.dropsRecords), ` ${write.mechanism}`),
+    ),
     ...grounds(write, 'h4'),
   );
 }

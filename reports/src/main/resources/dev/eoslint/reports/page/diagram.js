@@ -9,7 +9,7 @@ function draw(diagram) {
   const vertices = diagram.nodes.map((node) => ({ ...node, element: drawNode(node), incoming: [], outgoing: [] }));
   const arrows = diagram.edges.map((edge) => {
     const [from, to] = [vertices[edge.from], vertices[edge.to]];
-    const arrow = { from, to, verdict: edge.verdict, element: drawEdge(edge, to) };
+    const arrow = { from, to, verdict: edge.verdict, dropsRecords: edge.dropsRecords, element: drawEdge(edge, to) };
     from.outgoing.push(arrow);
     to.incoming.push(arrow);
     return arrow;
@@ -89,7 +89,7 @@ function radiusOf(node) {
 function drawNode(node) {
   const { x, y, width, height } = node.box;
   const findings = node.kind === 'pipeline' ? openFindingsOf(node.id) : [];
-  const verdict = node.verdict ? verdictName(node.verdict) : '';
+  const verdict = node.verdict ? verdictName(node.verdict, node.dropsRecords) : '';
   const description = [
     node.title,
     node.detail,
@@ -117,7 +117,7 @@ function drawNode(node) {
     svg('text', { class: 'title', y: 21, ...text }, node.title),
     svg('text', { class: 'detail', y: 37, ...text }, node.detail),
     node.place !== '' && svg('text', { class: 'detail', y: 52, ...text }, node.place),
-    node.verdict && drawBadge(node.verdict, label),
+    node.verdict && drawBadge(node.verdict, label, node.dropsRecords),
     svg('text', { class: 'detail', x: label.x + label.width + 7, y: label.y + 14 }, node.mechanism),
     findings.length > 0 &&
       svg(
@@ -132,13 +132,14 @@ function drawNode(node) {
 /**
  * @param {Guarantee} verdict
  * @param {Box} box
+ * @param {boolean} [dropsRecords]
  */
-function drawBadge(verdict, box) {
+function drawBadge(verdict, box, dropsRecords) {
   return svg(
     'g',
     { class: 'label', 'data-verdict': verdict },
     svg('rect', { ...box, rx: box.height / 2 }),
-    svg('text', { x: box.x + box.width / 2, y: box.y + 14 }, verdictName(verdict)),
+    svg('text', { x: box.x + box.width / 2, y: box.y + 14 }, verdictName(verdict, dropsRecords)),
   );
 }
 
@@ -157,7 +158,7 @@ function drawEdge(edge, target) {
     { class: `edge to-${target.kind}`, 'aria-hidden': 'true', ...(edge.verdict && { 'data-verdict': edge.verdict }) },
     svg('polyline', { points: edge.points }),
     svg('path', { d: 'M1 0L-9 5V-5Z', transform: `translate(${x} ${y}) rotate(${angle})` }),
-    edge.verdict && edge.label && drawBadge(edge.verdict, edge.label),
+    edge.verdict && edge.label && drawBadge(edge.verdict, edge.label, edge.dropsRecords),
   );
 }
 

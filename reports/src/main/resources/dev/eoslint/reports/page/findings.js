@@ -142,7 +142,9 @@ function findingsView(open) {
       groups.filter(isShown).map((group) => [groupItem(group, open)]),
     );
     const [shown, total] = [shownOpen.length + shownClosed.length, openGroups.length + closedGroups.length];
-    count.textContent = `${shown === total ? '' : `${shown} of `}${counted(total, 'message')}`;
+    const closed = closedGroups.length === 0 ? '' : `, and ${closedGroups.length} accepted or suppressed`;
+    count.textContent =
+      shown === total ? counted(openGroups.length, 'message') + closed : `${shown} of ${counted(total, 'message')}`;
     lists.replaceChildren();
     fill(lists, {}, [
       titledList('Open findings', shownOpen, 'h2'),

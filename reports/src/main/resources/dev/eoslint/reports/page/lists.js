@@ -1,9 +1,12 @@
-/** @param {Guarantee} verdict */
-function badge(verdict) {
+/**
+ * @param {Guarantee} verdict
+ * @param {boolean} [dropsRecords]
+ */
+function badge(verdict, dropsRecords) {
   return html(
     'span',
     { class: 'badge', 'data-verdict': verdict, title: MEANINGS.get(verdict) ?? '' },
-    verdictName(verdict),
+    verdictName(verdict, dropsRecords),
   );
 }
 
@@ -70,7 +73,7 @@ function routeItem(route, open) {
   const end = writesOf(last).find((write) => write.id === route.destination);
   const stops = [...route.pipelines.map((id) => pipelineLink(id, open)), ...(end ? [targetOf(end)] : [])];
   return [
-    badge(route.verdict),
+    badge(route.verdict, route.dropsRecords),
     ...stops.flatMap((stop, index) => [index === 0 ? ' ' : ' → ', stop]),
     route.verdict !== 'exactly-once' &&
       html('div', { class: 'muted' }, `Weakest link: ${nameOf(pipelineOf(route.weakestLink))}`),
@@ -91,10 +94,14 @@ function tableRows(open) {
  * @param {OpenPipeline} open
  */
 function rowsOf(pipeline, open) {
-  const writes = writesOf(pipeline).map((write) => [targetItem(write), badge(write.verdict), write.mechanism]);
-  const rows = writes.length > 0 ? writes : [['', badge(pipeline.verdict), '']];
+  const writes = writesOf(pipeline).map((write) => [
+    targetItem(write),
+    badge(write.verdict, write.dropsRecords),
+    write.mechanism,
+  ]);
+  const rows = writes.length > 0 ? writes : [['', badge(pipeline.verdict, pipeline.dropsRecords), '']];
   const span = { rowspan: rows.length };
-  const module = html('div', { class: 'muted' }, badge(pipeline.verdict), ` ${pipeline.module}`);
+  const module = html('div', { class: 'muted' }, badge(pipeline.verdict, pipeline.dropsRecords), ` ${pipeline.module}`);
   const shared = [
     html('th', { ...span, scope: 'rowgroup' }, pipelineLink(pipeline.id, open), module),
     html('td', span, ...pipeline.inputs.map(({ topic }) => html('div', {}, html('code', {}, topic)))),

@@ -17,7 +17,7 @@ const findingsList = findingsView(openPipeline);
 const views = [
   { name: 'Map', element: drawings.length > 0 ? mapView : noPipelines(), filtered: drawings.length > 0 },
   ...(drawings.length > 0 ? [{ name: 'Table', element: tableView(rows.values()), filtered: true }] : []),
-  { name: `Findings (${data.findingCount})`, element: findingsList, filtered: false },
+  { name: `Findings (${openGroups.length})`, element: findingsList, filtered: false },
   {
     name: `Not checked (${data.notChecked.length})`,
     element: notCheckedView(openPipeline),
@@ -170,7 +170,10 @@ function addFilters() {
     const chip = button(
       { class: 'badge', 'data-verdict': verdict, 'aria-pressed': 'false' },
       toggle,
-      `${verdictName(verdict)}: `,
+      `${verdictName(
+        verdict,
+        data.map.pipelines.some((each) => each.verdict === verdict && each.dropsRecords),
+      )}: `,
       count,
     );
     part('#verdicts', HTMLElement).append(chip);
@@ -221,6 +224,11 @@ function addControls() {
 main.append(...views.map((view) => view.element));
 part('#views', HTMLElement).append(...views.map((view) => view.tab));
 part('#incomplete', HTMLElement).hidden = data.map.summary.complete;
+Object.assign(part('#drops', HTMLElement), { textContent: data.dropNote, hidden: data.dropNote === '' });
+if (data.project !== '') {
+  document.title = `${data.project} · eoslint`;
+  part('h1', HTMLElement).textContent = `Delivery guarantees of ${data.project}`;
+}
 drawings.forEach((drawing) => enableNavigation(drawing, openPanel));
 addFilters();
 addControls();

@@ -74,7 +74,7 @@ final class FlowJudge {
     Grounds shown = Grounds.shown(claim.site(), claim.text());
     if (fact == Failure.RETRIED_THEN_SKIPPED) {
       return shown.and(
-          Grounds.assumed(
+          Grounds.droppingUnless(
               claim.site(), "No failure outlasts the retries, after which a record is skipped."));
     }
     return fact == Failure.SET_ASIDE

@@ -152,7 +152,8 @@ final class PipelineJudge {
     List<Grounds.Assumption> dead =
         pipeline.flows().stream()
             .flatMap(flow -> flow.review().deadBranches().stream())
-            .map(branch -> new Grounds.Assumption(branch.condition(), mask.apply(branch.text())))
+            .map(branch ->
+                new Grounds.Assumption(branch.condition(), mask.apply(branch.text()), false))
             .toList();
     return Verdict.of(verdict.grounds().and(new Grounds(List.of(), List.of(), dead, List.of())));
   }

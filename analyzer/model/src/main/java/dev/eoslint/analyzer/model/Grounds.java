@@ -42,8 +42,12 @@ public record Grounds(
   public record Weakness(
       Harm harm, @Api Site site, @Api String text, @Api Counterexample counterexample) {}
 
-  /** What a verdict takes for granted, in one sentence. */
-  public record Assumption(Site site, String text) {}
+  /**
+   * What a verdict takes for granted, in one sentence.
+   *
+   * @param dropsRecords whether the framework is set up to drop a record when it does not hold
+   */
+  public record Assumption(Site site, String text, boolean dropsRecords) {}
 
   /**
    * Something that the sources do not decide.
@@ -154,7 +158,12 @@ public record Grounds(
 
   /** Returns grounds that hold one assumption. */
   public static Grounds assumed(Site site, String text) {
-    return new Grounds(List.of(), List.of(), List.of(new Assumption(site, text)), List.of());
+    return new Grounds(List.of(), List.of(), List.of(new Assumption(site, text, false)), List.of());
+  }
+
+  /** Returns grounds that assume away a failure after which the framework drops a record. */
+  public static Grounds droppingUnless(Site site, String text) {
+    return new Grounds(List.of(), List.of(), List.of(new Assumption(site, text, true)), List.of());
   }
 
   /** Returns grounds that hold one gap. */
@@ -254,7 +263,9 @@ public record Grounds(
                 new Weakness(
                     it.harm, it.site, text.apply(it.text), it.counterexample.mapTexts(text)))
             .toList(),
-        assumptions.stream().map(it -> new Assumption(it.site, text.apply(it.text))).toList(),
+        assumptions.stream()
+            .map(it -> new Assumption(it.site, text.apply(it.text), it.dropsRecords))
+            .toList(),
         gaps.stream()
             .map(it ->
                 new Gap(

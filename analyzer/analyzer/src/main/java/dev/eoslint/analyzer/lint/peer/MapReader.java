@@ -157,7 +157,11 @@ final class MapReader {
         pipeline.list("outputs").stream()
             .map(it ->
                 new OutputVerdict(
-                    it.text("id"), topic(it), sites(it), it.text("mechanism"), verdict(it)))
+                    it.text("id"),
+                    topic(it),
+                    sites(it),
+                    it.text("mechanism"),
+                    verdict(it, pipeline)))
             .toList(),
         pipeline.list("effects").stream()
             .map(it ->
@@ -167,9 +171,9 @@ final class MapReader {
                     kind(it),
                     sites(it),
                     it.text("mechanism"),
-                    verdict(it)))
+                    verdict(it, pipeline)))
             .toList(),
-        verdict(pipeline),
+        verdict(pipeline, pipeline),
         List.of(),
         List.of(),
         List.of());
@@ -193,8 +197,15 @@ final class MapReader {
         .orElse(EffectKind.REMOTE_CALL);
   }
 
-  private static Verdict verdict(JsonNode judged) {
+  private static Verdict verdict(JsonNode judged, JsonNode pipeline) {
+    boolean drops =
+        Stream.concat(Stream.of(pipeline), pipeline.list("outputs").stream())
+            .anyMatch(each -> each.find("dropsRecords").isPresent() && each.flag("dropsRecords"));
     return new Verdict(
-        Guarantee.labelled(judged.text("verdict")).orElse(Guarantee.UNKNOWN), Grounds.NONE);
+        Guarantee.labelled(judged.text("verdict")).orElse(Guarantee.UNKNOWN),
+        drops
+            ? Grounds.droppingUnless(
+                site(pipeline.get("location")), "No failure makes it drop a record.")
+            : Grounds.NONE);
   }
 }

@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.model.guarantee;
 
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,15 @@ public record GuaranteeMap(List<PipelineVerdict> pipelines, List<Route> routes) 
   /** Returns the pipeline with this id. */
   public Optional<PipelineVerdict> pipeline(String id) {
     return pipelines.stream().filter(pipeline -> pipeline.id().equals(id)).findFirst();
+  }
+
+  /** Returns for a route what {@link Verdict#dropsRecords} does for a pipeline. */
+  public boolean dropsRecordsOn(Route route) {
+    return route.guarantee().satisfies(Guarantee.EFFECTIVELY_ONCE)
+        && route.pipelines().stream()
+            .flatMap(id -> pipeline(id).stream())
+            .flatMap(pipeline -> pipeline.verdict().grounds().assumptions().stream())
+            .anyMatch(Grounds.Assumption::dropsRecords);
   }
 
   /** Returns the pipelines that start at the given sites, and the routes among them. */

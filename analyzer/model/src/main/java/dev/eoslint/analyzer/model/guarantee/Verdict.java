@@ -11,4 +11,10 @@ public record Verdict(Guarantee guarantee, @Api Grounds grounds) {
   public static Verdict of(Grounds grounds) {
     return new Verdict(Guarantee.of(grounds), grounds);
   }
+
+  /** Returns whether it says "once" although the framework is set up to drop some records. */
+  public boolean dropsRecords() {
+    return guarantee.satisfies(Guarantee.EFFECTIVELY_ONCE)
+        && grounds.assumptions().stream().anyMatch(Grounds.Assumption::dropsRecords);
+  }
 }

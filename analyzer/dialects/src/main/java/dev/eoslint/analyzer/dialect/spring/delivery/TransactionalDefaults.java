@@ -130,8 +130,7 @@ final class TransactionalDefaults {
                 each.container().annotation().site(),
                 each.container().complete(),
                 explanation(each)));
-        assumption(each.behavior())
-            .ifPresent(text -> each.flow().note(Grounds.assumed(each.site(), text)));
+        each.flow().note(assumption(each.behavior(), each.site()));
       }
     }
   }
@@ -177,15 +176,20 @@ final class TransactionalDefaults {
                             !customizers.appliesAny(beans))))));
   }
 
-  /** Every verdict already assumes that no failure outlasts the retries. */
-  private static Optional<String> assumption(Behavior behavior) {
+  private static Grounds assumption(Behavior behavior, Site site) {
     return switch (behavior) {
-      case DROPS_AFTER_RETRIES, DROPS_AFTER_ROLLBACKS -> Optional.empty();
+      // The verdict already assumes that no failure outlasts the retries.
+      case DROPS_AFTER_RETRIES -> Grounds.NONE;
+      case DROPS_AFTER_ROLLBACKS ->
+          Grounds.droppingUnless(
+              site, "No record is rolled back 10 times, after which the container drops it.");
       case SKIPS_FENCED_RECORDS ->
-          Optional.of(
+          Grounds.droppingUnless(
+              site,
               "The producer is never fenced, as by a transaction timeout, after which the container skips the record.");
       case LEAVES_RECOVERED_OFFSET ->
-          Optional.of(
+          Grounds.assumed(
+              site,
               "No restart or rebalance follows a dead letter before the next commit, which would send it again.");
     };
   }
