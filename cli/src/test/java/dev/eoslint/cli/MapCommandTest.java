@@ -57,7 +57,7 @@ final class MapCommandTest {
 
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.out())
-        .containsPattern("exactly-once +Pricing.on +orders +priced +transaction")
+        .containsPattern("exactly-once\\* +Pricing.on +orders +priced +transaction")
         .endsWith("1 pipeline: 1 exactly-once.\n");
     assertThat(outcome.err()).isEmpty();
   }

@@ -55,7 +55,7 @@ final class PeersTest {
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.out()).contains("info", "'ledger' reads aborted records of 'payments'");
     assertThat(orders.run("map", "--format=markdown").out())
-        .contains("1 pipeline: 1 exactly-once.", "does not, on");
+        .contains("1 pipeline: 1 exactly-once (unless a record is dropped).", "does not, on");
   }
 
   @ParameterizedTest

@@ -133,7 +133,7 @@ public final class Drill {
   /**
    * Says how to stop and start the consumers of a running application, as in a
    * {@code @SpringBootTest}. They run again after the drill. Its objects live on, so state in
-   * memory survives each restart; see {@link Caveat#MEMORY_SURVIVES_RESTART}.
+   * memory survives each restart; see {@link #acceptMemoryAcrossRestarts}.
    */
   @Api
   @CanIgnoreReturnValue
@@ -183,12 +183,24 @@ public final class Drill {
   }
 
   /**
-   * Lets the drill run although it cannot test something. Without this, a caveat fails the test.
+   * Lets a drill restart only the consumers of a {@link #runningApplication}, although a duplicate
+   * filter in memory then passes. Without this, such a drill fails the test.
    */
   @Api
   @CanIgnoreReturnValue
-  public Drill accepting(Caveat caveat) {
-    accepted.add(caveat);
+  public Drill acceptMemoryAcrossRestarts() {
+    accepted.add(Caveat.MEMORY_SURVIVES_RESTART);
+    return this;
+  }
+
+  /**
+   * Lets {@link #secondInstance} run on several partitions without a sentinel, although it then
+   * misses a producer that is created only for a record of an idle partition.
+   */
+  @Api
+  @CanIgnoreReturnValue
+  public Drill acceptIdlePartitions() {
+    accepted.add(Caveat.IDLE_PARTITIONS);
     return this;
   }
 

@@ -16,8 +16,8 @@ public final class DrillResult {
   }
 
   /**
-   * Returns the {@linkplain Drill#accepting accepted} caveats that apply to this drill, each with
-   * the way to test what it leaves out.
+   * Returns the accepted caveats that apply to this drill, each with the way to test what it leaves
+   * out.
    */
   @Api
   public List<String> caveats() {

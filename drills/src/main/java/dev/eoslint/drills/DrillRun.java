@@ -55,7 +55,7 @@ final class DrillRun {
     if (!plan.accepted().contains(caveat)) {
       throw new InconclusiveDrillError(
           Reason.CAVEAT_NOT_ACCEPTED,
-          "%s To go on without that, add accepting(Caveat.%s).".formatted(caveat.text(), caveat));
+          "%s To go on without that, add %s().".formatted(caveat.text(), caveat.acceptance()));
     }
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.eoslint.drills.Application;
-import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
 import dev.eoslint.drills.InconclusiveDrillError;
@@ -31,7 +30,7 @@ final class AccidentalPassTest extends DrillFixture {
   })
   void secondInstanceSeesTheIdsOfIdleWorkers(
       String situation, String busy, String idle, String otherBusy, String otherIdle) {
-    Drill drill = rollingUpdate(workers(busy, idle)).accepting(Caveat.IDLE_PARTITIONS);
+    Drill drill = rollingUpdate(workers(busy, idle)).acceptIdlePartitions();
 
     assertThatThrownBy(() -> drill.secondInstance(workers(otherBusy, otherIdle)), "%s", situation)
         .isExactlyInstanceOf(AssertionError.class)
@@ -65,8 +64,8 @@ final class AccidentalPassTest extends DrillFixture {
 
       assertThatThrownBy(drill::redeliver)
           .isInstanceOf(InconclusiveDrillError.class)
-          .hasMessageContaining("accepting(Caveat.MEMORY_SURVIVES_RESTART)");
-      DrillResult result = drill.accepting(Caveat.MEMORY_SURVIVES_RESTART).redeliver();
+          .hasMessageContaining("acceptMemoryAcrossRestarts()");
+      DrillResult result = drill.acceptMemoryAcrossRestarts().redeliver();
 
       assertThat(result.caveats())
           .singleElement()

@@ -3,7 +3,6 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.ChildProcess;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.InconclusiveDrillError;
@@ -71,7 +70,7 @@ final class InconclusiveDrillTest extends DrillFixture {
         plain(false)
             .record("bob", "order-2")
             .transactionalIdPrefix("billing-")
-            .accepting(Caveat.IDLE_PARTITIONS);
+            .acceptIdlePartitions();
 
     assertInconclusive(
         () -> drill.secondInstance(() -> () -> {}),
@@ -169,9 +168,9 @@ final class InconclusiveDrillTest extends DrillFixture {
     Drill drill = plain(true).record("bob", "order-2").transactionalIdPrefix("billing-");
 
     assertInconclusive(
-        () -> drill.accepting(Caveat.MEMORY_SURVIVES_RESTART).secondInstance(() -> () -> {}),
+        () -> drill.acceptMemoryAcrossRestarts().secondInstance(() -> () -> {}),
         Reason.CAVEAT_NOT_ACCEPTED,
-        "accepting(Caveat.IDLE_PARTITIONS)");
+        "acceptIdlePartitions()");
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.CheckException;
-import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
 import java.io.IOException;
@@ -117,7 +116,7 @@ final class PageServicesTest extends DrillFixture {
               .topic(name)
               .record("alice", order("order-1"))
               .sentinel("nobody", order("ping"))
-              .accepting(Caveat.MEMORY_SURVIVES_RESTART)
+              .acceptMemoryAcrossRestarts()
               .runningApplication(listeners::stop, listeners::start));
     }
   }

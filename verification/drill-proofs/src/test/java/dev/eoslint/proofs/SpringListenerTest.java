@@ -2,7 +2,6 @@ package dev.eoslint.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.eoslint.drills.Caveat;
 import dev.eoslint.drills.ChildProcess;
 import dev.eoslint.drills.Drill;
 import dev.eoslint.drills.DrillResult;
@@ -37,7 +36,7 @@ final class SpringListenerTest extends DrillFixture {
               .outputTopic("invoices")
               .transactionalIdPrefix("billing-")
               .runningApplication(listeners::stop, listeners::start)
-              .accepting(Caveat.MEMORY_SURVIVES_RESTART)
+              .acceptMemoryAcrossRestarts()
               .fenceBeforeCommit();
 
       assertThat(result.outputValues()).containsExactly("order-1", "order-2");

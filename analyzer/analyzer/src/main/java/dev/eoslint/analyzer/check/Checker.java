@@ -4,7 +4,6 @@ import dev.eoslint.analyzer.baseline.BaselineException;
 import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.FindingKey;
-import dev.eoslint.analyzer.fix.ActionScope;
 import dev.eoslint.analyzer.git.MergeBase;
 import dev.eoslint.analyzer.lint.KnownFindings;
 import dev.eoslint.analyzer.lint.LintRequest;
@@ -13,6 +12,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsFile;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.ActionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.Notice;
@@ -108,7 +108,7 @@ public final class Checker {
       requireConfiguration(result);
       return result
           .withMinimumSeverity(request.settings().minimumSeverity())
-          .withFixes(result.fixes().within(this::isReported, request.settings().actionScope()));
+          .fixingOnly(this::isReported, request.settings().actionScope());
     } catch (BaselineException | GitException unusable) {
       throw new CheckException(unusable);
     } catch (IOException failure) {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.ActionScope;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.fix.Fixes;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.ActionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.RuleDescription;
@@ -158,9 +159,9 @@ public record LintResult(
     return withNotices(findings.stream().flatMap(each -> fixes.faultOf(each).stream()).toList());
   }
 
-  /** Returns this result with its fixes narrowed to what a command applies. */
-  public LintResult withFixes(Fixes narrowed) {
-    return with(summary, narrowed);
+  /** Returns this result for a command that may fix only some files and findings. */
+  public LintResult fixingOnly(Predicate<String> files, ActionScope scope) {
+    return with(summary, fixes.within(files, scope));
   }
 
   private LintResult with(LintSummary otherSummary, Fixes otherFixes) {

@@ -1,12 +1,12 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
-import dev.eoslint.analyzer.fix.ActionScope;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.RuntimeFacts;
+import dev.eoslint.analyzer.rule.ActionScope;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Severity;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
-package dev.eoslint.analyzer.fix;
+package dev.eoslint.analyzer.rule;
 
-import dev.eoslint.analyzer.rule.Finding;
-import dev.eoslint.analyzer.rule.Severity;
 import java.util.Set;
 
 /**
