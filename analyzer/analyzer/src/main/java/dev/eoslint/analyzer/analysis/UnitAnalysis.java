@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.analysis;
 
+import dev.eoslint.analyzer.analysis.call.CallSurvey;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.dialect.spi.DialectSession;
 import dev.eoslint.analyzer.dialect.spi.ModuleContext;
@@ -294,6 +295,7 @@ final class UnitAnalysis {
         .filter(client -> client.programs().isEmpty())
         .forEach(client -> client.belongsToPrograms(programs));
 
+    CallSurvey.of(facts, project, configurations).forEach(facts::see);
     claimed.addAll(configurations.loadedByCode());
     interpreter.exhaustedRoots().forEach(method -> facts.addGap(exhausted(method)));
     return new UnitFacts(

@@ -57,6 +57,8 @@ public final class BaselineFile {
   private static final String CALLERS = "callers";
   private static final String CHECKS = "checks";
   private static final String VALUE = "value";
+  private static final String MARKS = "marks";
+  private static final String TARGETS = "targets";
 
   private static final Pattern MERGE_MARKER = Pattern.compile("<{7}|={7}|>{7}|\\|{7}");
   private static final Pattern VERSION_NUMBER = Pattern.compile("[1-9]\\d{0,8}");
@@ -190,6 +192,10 @@ public final class BaselineFile {
     }
     extent.review().ifPresent(review -> fields.put(CHECKS, String.join(" ", review.checks())));
     extent.review().ifPresent(review -> fields.put(VALUE, review.value()));
+    fields.put(MARKS, String.join(" ", extent.calls().marks()));
+    fields.put(TARGETS, String.join(" ", extent.calls().targets()));
+    fields.remove(MARKS, "");
+    fields.remove(TARGETS, "");
     return fields;
   }
 
@@ -288,7 +294,12 @@ public final class BaselineFile {
             ? OptionalInt.of(count(fields.getOrDefault("safeCalls", ""), line))
             : OptionalInt.empty(),
         accepted.has(CALLERS) ? callers(accepted.get(CALLERS), line) : List.of(),
-        review(fields, line));
+        review(fields, line),
+        new Calls(words(fields, MARKS), words(fields, TARGETS)));
+  }
+
+  private static List<String> words(Map<String, String> fields, String name) {
+    return Stream.of(fields.getOrDefault(name, "").split(" ")).filter(it -> !it.isEmpty()).toList();
   }
 
   private Optional<Review> review(Map<String, String> fields, int line) throws BaselineException {

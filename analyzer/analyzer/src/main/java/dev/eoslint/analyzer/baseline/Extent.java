@@ -16,6 +16,7 @@ import java.util.OptionalInt;
  *     empty if the finding is not at an effect, or the entry does not say
  * @param callers the transactional pipelines that make the call; empty if the entry does not say
  * @param review empty unless the finding is a place that was not checked, and the entry says
+ * @param calls what the reported call does
  */
 public record Extent(
     Severity severity,
@@ -23,7 +24,8 @@ public record Extent(
     String kind,
     OptionalInt safeCalls,
     List<CallerKey> callers,
-    Optional<Review> review) {
+    Optional<Review> review,
+    Calls calls) {
 
   /** The kind of a transactional listener that sends nothing. */
   public static final String SINK = "sink";
@@ -36,22 +38,27 @@ public record Extent(
     callers = callers.stream().sorted().toList();
   }
 
-  /** Creates an extent without a review. */
+  /** Creates an extent without a review and calls. */
   public Extent(
       Severity severity,
       Severity strict,
       String kind,
       OptionalInt safeCalls,
       List<CallerKey> callers) {
-    this(severity, strict, kind, safeCalls, callers, Optional.empty());
+    this(severity, strict, kind, safeCalls, callers, Optional.empty(), Calls.NONE);
   }
 
   Extent withCallers(List<CallerKey> others) {
-    return new Extent(severity, strict, kind, safeCalls, others, review);
+    return new Extent(severity, strict, kind, safeCalls, others, review, calls);
   }
 
   Extent withReview(Optional<Review> other) {
-    return new Extent(severity, strict, kind, safeCalls, callers, other);
+    return new Extent(severity, strict, kind, safeCalls, callers, other, calls);
+  }
+
+  /** Returns this extent for a finding on these calls. */
+  public Extent withCalls(Calls others) {
+    return new Extent(severity, strict, kind, safeCalls, callers, review, others);
   }
 
   boolean isAtLeast(Extent other) {

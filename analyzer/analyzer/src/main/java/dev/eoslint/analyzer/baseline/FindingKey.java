@@ -60,24 +60,36 @@ public record FindingKey(
     return review().map(Review::checks).orElse(List.of());
   }
 
-  /** Returns this key with the checks of {@code other} added. */
-  public FindingKey withChecksOf(FindingKey other) {
+  /** Returns this key with the checks and the calls of {@code other} added. */
+  public FindingKey withChecksAndCallsOf(FindingKey other) {
     Optional<Review> both = review().map(own -> other.review().map(own::withChecksOf).orElse(own));
-    return withExtent(extent.map(old -> old.withReview(both)));
+    return withExtent(
+        extent.map(old -> old.withReview(both).withCalls(calls().with(other.calls()))));
+  }
+
+  Calls calls() {
+    return extent.map(Extent::calls).orElse(Calls.NONE);
   }
 
   /**
-   * Returns false for a place that was not checked and has another check or value than it had
+   * Returns false for a place that was not checked and has another check, value or call than it had
    * {@code earlier}. An entry without a review only shows whether its code has changed.
    */
   boolean isWithinReviewOf(FindingKey earlier) {
-    return review()
-        .map(own ->
-            earlier
-                .review()
-                .map(old -> old.covers(own))
-                .orElseGet(() -> checksum.equals(earlier.checksum)))
-        .orElse(true);
+    if (review().isEmpty()) {
+      return true;
+    } else if (earlier.review().isEmpty()) {
+      return checksum.equals(earlier.checksum);
+    }
+    return hasOnlyChecksOf(earlier)
+        && (calls().marks().isEmpty() || earlier.calls().marks().isEmpty()
+            ? review().map(Review::value).equals(earlier.review().map(Review::value))
+            : calls().areAmong(earlier.calls()));
+  }
+
+  boolean hasOnlyChecksOf(FindingKey earlier) {
+    return review().stream()
+        .allMatch(own -> earlier.review().filter(old -> old.hasChecksOf(own)).isPresent());
   }
 
   private Optional<Review> review() {

@@ -22,7 +22,7 @@ public record Review(List<String> checks, String value) {
     return new Review(Stream.concat(checks.stream(), other.checks.stream()).toList(), value);
   }
 
-  boolean covers(Review other) {
-    return value.equals(other.value) && checks.containsAll(other.checks);
+  boolean hasChecksOf(Review other) {
+    return checks.containsAll(other.checks);
   }
 }

@@ -18,9 +18,10 @@ import java.util.function.BiPredicate;
 record AddedCallers(LintResult earlier, LintResult current) {
 
   /** Returns the new callers of {@code finding}, which was {@code old} in the merge base. */
-  List<Caller> of(Finding old, Finding finding) {
+  List<Caller> of(List<Finding> old, Finding finding) {
     List<Caller> added = new ArrayList<>(current.owners().callers().of(finding));
-    List<Caller> before = new ArrayList<>(earlier.owners().callers().of(old));
+    List<Caller> before = new ArrayList<>();
+    old.forEach(each -> before.addAll(earlier.owners().callers().of(each)));
     removePairs(before, added, (one, other) -> areSame(one, other) && readSameTopics(one, other));
     removePairs(before, added, AddedCallers::areSame);
     // A listener that was renamed or moved is gone under one name, and added under another.

@@ -74,7 +74,7 @@ final class BaselineMatch {
     return matching
         .counterpartOf(finding)
         .map(this::entry)
-        .filter(entry -> !key(finding).isWorseThan(entry) && callersOf(finding).added().isEmpty());
+        .filter(_ -> !matching.outgrows(finding) && callersOf(finding).added().isEmpty());
   }
 
   private AcceptedCallers.Change callersOf(Finding finding) {
@@ -84,11 +84,13 @@ final class BaselineMatch {
 
   /** Returns the pipelines that the finding's entry names. */
   List<CallerKey> namedCallers(Finding finding) {
-    return matching
-        .counterpartOf(finding)
-        .map(this::entry)
-        .map(this::withThoseOfTwins)
-        .orElse(List.of());
+    List<CallerKey> all = new ArrayList<>();
+    for (int line : matching.counterpartsOf(finding)) {
+      List<CallerKey> named = withThoseOfTwins(entry(line));
+      named.forEach(all::remove);
+      all.addAll(named);
+    }
+    return all;
   }
 
   /** A merge of two branches that each accepted a caller leaves two lines for one call. */
@@ -107,16 +109,9 @@ final class BaselineMatch {
   /** Returns the findings that are new only for some of their callers, with those. */
   Map<Finding, List<EffectCallers.Caller>> addedCallers() {
     return findings.keySet().stream()
-        .filter(each -> !namedCallers(each).isEmpty() && !isWorse(each))
+        .filter(each -> !namedCallers(each).isEmpty() && !matching.outgrows(each))
         .filter(each -> !callersOf(each).added().isEmpty())
         .collect(Collectors.toMap(each -> each, each -> callersOf(each).added()));
-  }
-
-  private boolean isWorse(Finding finding) {
-    return matching
-        .counterpartOf(finding)
-        .filter(line -> key(finding).isWorseThan(entry(line)))
-        .isPresent();
   }
 
   /** Returns the accepted findings whose entries the {@code earlier} baseline had already. */
@@ -241,11 +236,16 @@ final class BaselineMatch {
       notes.add(note(file, each.getKey(), text));
     }
     for (Finding finding : findings.keySet()) {
-      if (open.test(finding) && isWorse(finding)) {
+      if (open.test(finding) && matching.outgrows(finding)) {
+        int line = matching.counterpartOf(finding).orElseThrow();
+        String change =
+            key(finding).isWorseThan(entry(line))
+                ? "the finding has become more severe"
+                : "the call has another table or address, or is made once more";
         String text =
-            "This entry no longer accepts %s in '%s': the finding has become more severe."
-                .formatted(finding.rule(), finding.site().file());
-        matching.counterpartOf(finding).ifPresent(line -> notes.add(note(file, line, text)));
+            "This entry no longer accepts %s in '%s': %s."
+                .formatted(finding.rule(), finding.site().file(), change);
+        notes.add(note(file, line, text));
       }
     }
     return notes;
@@ -257,10 +257,20 @@ final class BaselineMatch {
    */
   List<FindingKey> remainingEntries(Predicate<Finding> shown, Predicate<Finding> toAdd) {
     Map<Integer, FindingKey> remaining = new TreeMap<>(entries);
+    Set<Integer> owned =
+        findings.keySet().stream()
+            .flatMap(finding -> matching.ownCounterpartOf(finding).stream())
+            .collect(Collectors.toSet());
     staleLines(shown.and(toAdd.negate())).forEach(remaining::remove);
+    // Of the entries that have become one call, only the finding's own one is written anew below.
+    findings.keySet().stream()
+        .filter(finding -> accepts(finding) || toAdd.test(finding))
+        .flatMap(finding -> matching.counterpartsOf(finding).stream())
+        .filter(line -> scope.covers(entry(line)) && !owned.contains(line))
+        .forEach(remaining::remove);
     for (Finding finding : findings.keySet()) {
       matching
-          .counterpartOf(finding)
+          .ownCounterpartOf(finding)
           .filter(line -> scope.vouchesFor(finding) || scope.covers(entry(line)))
           .ifPresent(line -> {
             if (accepts(finding)) {
@@ -285,14 +295,15 @@ final class BaselineMatch {
   List<FindingKey> newEntries(Predicate<Finding> toAdd) {
     return findings.keySet().stream()
         .filter(scope::vouchesFor)
-        .filter(each -> merged.containsKey(each) || (toAdd.test(each) && !accepts(each)))
+        .filter(
+            each -> accepts(each) ? matching.ownCounterpartOf(each).isEmpty() : toAdd.test(each))
         .map(this::entryFor)
         .toList();
   }
 
-  /** Returns the finding's new entry. It keeps the checks that this run may have left out. */
+  /** Returns the finding's new entry. It keeps what this run may have left out. */
   private FindingKey updated(FindingKey old, Finding finding) {
-    return scope.covers(old) ? entryFor(finding) : entryFor(finding).withChecksOf(old);
+    return scope.covers(old) ? entryFor(finding) : entryFor(finding).withChecksAndCallsOf(old);
   }
 
   private FindingKey entryFor(Finding finding) {

@@ -175,17 +175,14 @@ record MergeBaseRun(
     Matching<Finding> matching = new Matching<>(earlierKeys, keys);
     Set<Finding> preexisting = new HashSet<>();
     Set<Finding> worsened = new HashSet<>();
-    keys.open()
-        .forEach((finding, key) ->
-            matching
-                .counterpartOf(finding)
-                .map(earlierKeys::get)
-                .ifPresent(old -> (key.isWorseThan(old) ? worsened : preexisting).add(finding)));
+    keys.open().keySet().stream()
+        .filter(finding -> matching.counterpartOf(finding).isPresent())
+        .forEach(finding -> (matching.outgrows(finding) ? worsened : preexisting).add(finding));
     preexisting.removeIf(kotlin::touch);
     AddedCallers added = new AddedCallers(earlier, current);
     Map<Finding, List<EffectCallers.Caller>> addedCallers = new HashMap<>();
     for (Finding finding : preexisting) {
-      addedCallers.put(finding, added.of(matching.counterpartOf(finding).orElseThrow(), finding));
+      addedCallers.put(finding, added.of(matching.counterpartsOf(finding), finding));
     }
     addedCallers.values().removeIf(List::isEmpty);
     // The copy is deleted next.
@@ -203,14 +200,8 @@ record MergeBaseRun(
   /** Matches as a baseline does, which also accepts what a sibling rule has taken over. */
   private static Set<Finding> introduced(Map<Finding, FindingKey> earlier, CurrentFindings keys) {
     Matching<Finding> matching = new Matching<>(earlier, keys, SiblingRules::generalOf);
-    return keys.open().entrySet().stream()
-        .filter(each ->
-            matching
-                .counterpartOf(each.getKey())
-                .map(earlier::get)
-                .map(each.getValue()::isWorseThan)
-                .orElse(true))
-        .map(Map.Entry::getKey)
+    return keys.open().keySet().stream()
+        .filter(each -> matching.counterpartOf(each).isEmpty() || matching.outgrows(each))
         .collect(Collectors.toUnmodifiableSet());
   }
 

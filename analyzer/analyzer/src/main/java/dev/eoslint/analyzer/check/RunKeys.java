@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.check;
 
+import dev.eoslint.analyzer.baseline.Calls;
 import dev.eoslint.analyzer.baseline.CurrentFindings;
 import dev.eoslint.analyzer.baseline.Extent;
 import dev.eoslint.analyzer.baseline.FindingKey;
@@ -7,6 +8,7 @@ import dev.eoslint.analyzer.baseline.FindingKeys;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Mistakes;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
+import dev.eoslint.analyzer.lint.account.CallUses;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Site;
@@ -41,14 +43,23 @@ final class RunKeys {
         result.sources(),
         each ->
             new Extent(
-                mistakes.defaultSeverityOf(each),
-                mistakes.strictSeverityOf(each),
-                mistakes.kindOf(each),
-                mistakes.safeCallsBeside(each),
-                List.of()),
+                    mistakes.defaultSeverityOf(each),
+                    mistakes.strictSeverityOf(each),
+                    mistakes.kindOf(each),
+                    mistakes.safeCallsBeside(each),
+                    List.of())
+                .withCalls(callsOf(each, mistakes.calls())),
         each ->
             each.rule().equals(MainCheckAccount.RULE)
                 ? undecided.getOrDefault(each.site(), List.of())
                 : List.of());
+  }
+
+  /** Returns no targets for a place that was not checked, since its marks must stay the same. */
+  private static Calls callsOf(Finding finding, CallUses calls) {
+    List<String> marks = calls.marksOf(finding.site());
+    return finding.rule().equals(MainCheckAccount.RULE)
+        ? new Calls(marks, List.of())
+        : new Calls(marks, calls.targetsOf(finding.site()));
   }
 }

@@ -15,13 +15,11 @@ import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.source.SourceTree;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,13 +61,18 @@ final class ItemSuppressions {
           .filter(suppression -> isAbout(cause, suppression))
           .forEach(suppression -> applyToAll(suppression, cause));
     }
-    List<Suppression> reviews =
-        suppressions.all().stream().filter(each -> each.places().isPresent()).toList();
+    List<CheckedItem> left =
+        account.unchecked().stream().filter(item -> !reasons.containsKey(item)).toList();
+    ReviewComments reviews =
+        new ReviewComments(
+            left.stream().map(CheckedItem::site).distinct().sorted().toList(),
+            listeners,
+            suppressions);
     Map<CheckedItem, List<Use>> open = new HashMap<>();
-    for (CheckedItem item : account.unchecked()) {
-      List<Use> left = applyReviews(reviews, item, listeners.usesOf(item.site()));
+    for (CheckedItem item : left) {
+      reviews.reasonFor(item.site()).ifPresent(reason -> reasons.put(item, reason));
       if (!reasons.containsKey(item) && !gate.spares(item)) {
-        open.put(item, left);
+        open.put(item, reviews.openUsesOf(item.site()));
       }
     }
     this.reviewed = listeners.underListeners(open, causes);
@@ -78,32 +81,6 @@ final class ItemSuppressions {
   /** Returns those that list no places. One that does accepts nothing else in its scope. */
   private Stream<Suppression> ordinary() {
     return suppressions.all().stream().filter(each -> each.places().isEmpty());
-  }
-
-  /**
-   * Accepts an item if it was reviewed for each listener that gets to it, by a comment at any of
-   * them, and returns the uses that were not.
-   */
-  private List<Use> applyReviews(List<Suppression> reviews, CheckedItem item, List<Use> uses) {
-    Set<String> marks = uses.stream().map(Use::mark).collect(Collectors.toSet());
-    List<Suppression> own =
-        reviews.stream()
-            .filter(review ->
-                review.rules().stream().anyMatch(name -> name.accepts(MainCheckAccount.RULE)))
-            .filter(review -> uses.stream().anyMatch(use -> reaches(review, use.listener())))
-            .filter(review -> !Collections.disjoint(review.places().orElseThrow(), marks))
-            .toList();
-    own.forEach(review ->
-        review.rules().stream()
-            .filter(name -> name.accepts(MainCheckAccount.RULE))
-            .forEach(suppressions::markUsed));
-    List<Suppression> valid =
-        own.stream().filter(review -> !SuppressionWithoutReason.lacksReason(review)).toList();
-    valid.forEach(review -> review.places().orElseThrow().forEach(marks::remove));
-    if (marks.isEmpty() && !valid.isEmpty()) {
-      reasons.putIfAbsent(item, valid.get(0).ownWords());
-    }
-    return uses.stream().filter(use -> marks.contains(use.mark())).toList();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.baseline.Extent;
+import dev.eoslint.analyzer.lint.account.CallUses;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.IdempotencyEvidence;
@@ -50,9 +51,11 @@ public final class Mistakes {
   private final Map<Place, Finding> byDefault = new HashMap<>();
 
   private final Predicate<String> lacksLibraries;
+  private final CallUses calls;
 
   private Mistakes() {
     this.lacksLibraries = file -> false;
+    this.calls = CallUses.NONE;
   }
 
   /**
@@ -66,6 +69,7 @@ public final class Mistakes {
       SettingPlaces profiles,
       Predicate<String> lacksLibraries) {
     this.lacksLibraries = lacksLibraries;
+    this.calls = CallUses.of(application);
     problems.forEach((rule, ofRule) -> {
       for (Problem problem : ofRule) {
         Place place = new Place(rule, problem.site());
@@ -136,6 +140,11 @@ public final class Mistakes {
    */
   public String kindOf(Finding finding) {
     return kinds.getOrDefault(finding.site(), "");
+  }
+
+  /** Returns what the calls of the run do. */
+  public CallUses calls() {
+    return calls;
   }
 
   /**

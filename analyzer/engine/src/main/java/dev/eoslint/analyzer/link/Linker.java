@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.CallUse;
 import dev.eoslint.analyzer.model.CallbackCall;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.ConcurrentTransaction;
@@ -150,7 +151,8 @@ public final class Linker {
         parts.merge(TransactionWork::switchedOffCalls, SwitchedOffCall::site),
         parts.merge(TransactionWork::senderEffects, SenderEffect::transaction),
         parts.merge(TransactionWork::senderCalls, SenderCall::site),
-        parts.merge(TransactionWork::entityChanges, EntityChange::site));
+        parts.merge(TransactionWork::entityChanges, EntityChange::site),
+        parts.merge(TransactionWork::callUses, CallUse::site));
   }
 
   private static ConsumerProtocol consuming(Parts<ConsumerProtocol> parts) {

@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.model.AheadOffsets;
 import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedPipeline;
 import dev.eoslint.analyzer.model.AssumedSettings;
+import dev.eoslint.analyzer.model.CallUse;
 import dev.eoslint.analyzer.model.CallbackCall;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.CollectedBatch;
@@ -142,7 +143,8 @@ public final class ModelAssembly {
             facts.seen(SwitchedOffCall.class),
             facts.seen(SenderEffect.class),
             facts.seen(SenderCall.class),
-            facts.seen(EntityChange.class)),
+            facts.seen(EntityChange.class),
+            facts.seen(CallUse.class)),
         facts.seen(ConstantId.class),
         facts.seen(TopicSource.class),
         facts.seen(UnreadInput.class),

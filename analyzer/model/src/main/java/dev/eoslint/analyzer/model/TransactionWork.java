@@ -11,7 +11,8 @@ public record TransactionWork(
     List<SwitchedOffCall> switchedOffCalls,
     List<SenderEffect> senderEffects,
     List<SenderCall> senderCalls,
-    List<EntityChange> entityChanges) {
+    List<EntityChange> entityChanges,
+    List<CallUse> callUses) {
 
   /** Copies the lists. */
   public TransactionWork {
@@ -20,5 +21,6 @@ public record TransactionWork(
     senderEffects = List.copyOf(senderEffects);
     senderCalls = List.copyOf(senderCalls);
     entityChanges = List.copyOf(entityChanges);
+    callUses = List.copyOf(callUses);
   }
 }

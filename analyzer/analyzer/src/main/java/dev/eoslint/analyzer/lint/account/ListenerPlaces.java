@@ -38,9 +38,14 @@ public final class ListenerPlaces {
   /**
    * That one listener gets to a place.
    *
-   * @param mark names the pair in a comment that accepts it
+   * @param marks what a comment lists in order to accept that, one for each time
+   * @param formerMark what a comment of an earlier release lists instead
    */
-  public record Use(Site listener, String name, String mark) {}
+  public record Use(Site listener, String name, List<String> marks, String formerMark) {
+    public Use withMarks(List<String> others) {
+      return new Use(listener, name, others, formerMark);
+    }
+  }
 
   /** Has no listener. */
   public static final ListenerPlaces NONE = new ListenerPlaces(Map.of(), Map.of(), Map.of());
@@ -74,6 +79,7 @@ public final class ListenerPlaces {
             .toList();
     Map<Site, Set<Site>> transactions = transactionsAround(read);
     PlaceMarks marks = new PlaceMarks(sources);
+    CallUses calls = CallUses.of(read.application());
     for (UncheckedPlace place : UncheckedPlace.of(unchecked)) {
       Site site = place.site();
       if (place.items().stream().allMatch(item -> item.check() == MainCheck.EFFECTS)
@@ -88,8 +94,14 @@ public final class ListenerPlaces {
         uses.put(
             site,
             names.entrySet().stream()
-                .map(each ->
-                    new Use(each.getKey(), each.getValue(), marks.next(site, each.getValue())))
+                .map(each -> {
+                  List<String> ofCall = calls.marksOf(site, each.getKey());
+                  return new Use(
+                      each.getKey(),
+                      each.getValue(),
+                      ofCall.isEmpty() ? List.of(marks.ofCode(site)) : ofCall,
+                      marks.nextFormer(site, each.getValue()));
+                })
                 .toList());
       }
     }
@@ -180,9 +192,14 @@ public final class ListenerPlaces {
     return uses.getOrDefault(place, List.of());
   }
 
+  /** Returns the uses of each place. */
+  public Stream<List<Use>> allUses() {
+    return uses.values().stream();
+  }
+
   /** Returns the files in which a comment can accept a place. */
   public Stream<String> files() {
-    return uses.values().stream().flatMap(List::stream).map(use -> use.listener().file());
+    return allUses().flatMap(List::stream).map(use -> use.listener().file());
   }
 
   /**
@@ -225,7 +242,7 @@ public final class ListenerPlaces {
         own.stream().map(Use::name).toList(),
         kind,
         Sentences.of(item.reason()).get(0),
-        own.stream().map(Use::mark).toList(),
+        own.stream().flatMap(use -> use.marks().stream()).toList(),
         kind == Work.DATABASE_WRITE
                 || item.fixDetails().snippet().flatMap(FixDetails.Snippet::inbox).isPresent()
             ? Optional.ofNullable(fixes.get(own.get(0).listener()))

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.model.CallUse;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.source.SourceTree;
@@ -10,13 +11,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/**
- * Makes the short hashes by which a comment at a listener lists the places that were reviewed. A
- * mark depends on the name of the listener, and on the name of the place's file and its code
- * without comments and white space. Users store marks, so that must never change.
- */
+/** Makes the marks that come from the code of a place. Users store them, so none may change. */
 final class PlaceMarks {
   private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
+  private static final Pattern VARIABLE =
+      Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"|\\w++\\s*+\\()|\\w++");
   private static final int RADIX = 36;
   private static final int LENGTH = 4;
   private static final long DISTINCT_MARKS = 36L * 36 * 36 * 36;
@@ -29,10 +28,16 @@ final class PlaceMarks {
     this.sources = sources;
   }
 
+  /** Returns the mark of a place that is no call: that of its code without names of variables. */
+  String ofCode(Site place) {
+    return CallUse.hashOf(VARIABLE.matcher(codeAt(place)).replaceAll("$1"));
+  }
+
   /**
-   * Returns the mark of a listener's next place. Equal calls are numbered, so a copy gets its own.
+   * Returns the mark that earlier releases gave a listener's next place. It depends on the names of
+   * the listener and the file, and on the code. Equal calls are numbered.
    */
-  String next(Site place, String listener) {
+  String nextFormer(Site place, String listener) {
     String file = Folders.name(place.file());
     String identity = String.join("\n", listener, file, codeAt(place));
     CRC32 hash = new CRC32();
