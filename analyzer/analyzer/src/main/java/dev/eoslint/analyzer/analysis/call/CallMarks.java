@@ -34,8 +34,11 @@ final class CallMarks {
   private static final Pattern PARAMETER = Pattern.compile("([?&;][\\w.-]++)=[^&;\\s\\x1f]*+");
   private static final Pattern TARGET =
       Pattern.compile(
-          "(?i)[\\s{]*+(?:call|exec|update|(?:insert|merge)\\s++into|delete\\s++from)\\s++[\\w.\"`]++"
-              + "|(?:\\w++:/)?/[^?\\s{%]*+");
+          "(?i)\\s*+\\{?\\s*+(?:call|exec|update|(?:insert|merge)\\s++into|delete\\s++from)\\s++[\\w.\"`]++"
+              + "|(?:\\w++:/|\\$?\\{[^}]*+})?/[^?\\s]*+");
+
+  /** The parts of an address that can change while it names the same operation. */
+  private static final Pattern INCIDENTAL = Pattern.compile("\\{[^}]*+}|%s|/v\\d++(?=/)");
 
   /** The parts of a {@link CallUse}. */
   record Marks(String mark, String target) {}
@@ -60,7 +63,7 @@ final class CallMarks {
                 .splitAsStream(known)
                 .map(TARGET::matcher)
                 .filter(Matcher::lookingAt)
-                .map(start -> compact(start.group()).toLowerCase(Locale.ROOT)));
+                .map(start -> INCIDENTAL.matcher(compact(start.group())).replaceAll("").toLowerCase(Locale.ROOT)));
     return new Marks(
         CallUse.hashOf(compact(whole) + "\n" + loops),
         target.isEmpty() ? "" : CallUse.hashOf(target));

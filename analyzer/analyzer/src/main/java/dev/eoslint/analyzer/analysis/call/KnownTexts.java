@@ -34,7 +34,7 @@ final class KnownTexts {
   /** Stands between the values of a list, and between alternatives. No statement has it. */
   static final String SEPARATOR = "\u001f";
 
-  private static final String UNKNOWN = "?";
+  private static final String UNKNOWN = "{}";
   private static final int MOST_STEPS = 2_000;
   private static final int LONGEST_TEXT = 20_000;
   private static final Set<String> CLIENTS = ApiTables.names("clients-with-base-address");
