@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class CallMarks {
   private static final int DEEPEST = 40;
   private static final Set<String> DESCRIBING = ApiTables.names("statement-annotations");
-  private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
+  private static final Pattern INCONSTANT = Pattern.compile("[\\s\\P{ASCII}]+");
   private static final Pattern USER_INFO = Pattern.compile("(?<=://)[^/@\\s\\x1f]*+@");
   private static final Pattern PARAMETER = Pattern.compile("([?&;][\\w.-]++)=[^&;\\s\\x1f]*+");
   private static final Pattern TARGET =
@@ -63,14 +63,19 @@ final class CallMarks {
                 .splitAsStream(known)
                 .map(TARGET::matcher)
                 .filter(Matcher::lookingAt)
-                .map(start -> INCIDENTAL.matcher(compact(start.group())).replaceAll("").toLowerCase(Locale.ROOT)));
+                .map(start ->
+                    INCIDENTAL
+                        .matcher(compact(start.group()))
+                        .replaceAll("")
+                        .toLowerCase(Locale.ROOT)));
     return new Marks(
         CallUse.hashOf(compact(whole) + "\n" + loops),
         target.isEmpty() ? "" : CallUse.hashOf(target));
   }
 
+  /** Drops the layout, and the letters that depend on the encoding which a build declares. */
   private static String compact(String text) {
-    return WHITE_SPACE.matcher(text).replaceAll("");
+    return INCONSTANT.matcher(text).replaceAll("");
   }
 
   private static String withoutSecrets(String text) {

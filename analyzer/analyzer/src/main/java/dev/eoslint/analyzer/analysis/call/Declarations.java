@@ -2,7 +2,9 @@ package dev.eoslint.analyzer.analysis.call;
 
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -43,18 +45,43 @@ final class Declarations {
   /** Returns what the only bean method of a field's type returns, or else the one that it names. */
   static Stream<TypedExpression> beanOf(FieldSymbol field) {
     String type = field.declaration().type().simpleName();
-    JavaProject project = field.owner().project();
     List<MethodSymbol> beans =
-        project.filesContaining("@Bean").stream()
-            .filter(file -> !file.test() && !file.isInLibrary())
-            .filter(file -> project.contentOf(file).contains(type))
-            .flatMap(file -> project.typesIn(file).stream())
-            .flatMap(owner -> owner.declaredMethods(method -> method.hasAnnotation("Bean")))
+        beansMentioning(type, field.owner().project())
             .filter(bean -> bean.declaration().returnType().simpleName().equals(type))
             .toList();
     String user = field.owner().fileText();
     return beans.stream()
         .filter(bean -> beans.size() == 1 || user.contains(bean.declaration().name()))
         .flatMap(bean -> StepBack.toResults(bean).stream());
+  }
+
+  /** Returns what bean methods pass for a parameter of a constructor. */
+  static Stream<TypedExpression> passedByBeans(LocalSymbol parameter) {
+    return parameter.parameterOf().filter(it -> it.declaration().isConstructor()).stream()
+        .flatMap(constructor ->
+            beansMentioning(constructor.owner().declaration().name(), constructor.owner().project())
+                .flatMap(bean -> bean.partsOf(Expression.Creation.class))
+                .filter(made -> made.mayCall(constructor)))
+        .flatMap(made -> StepBack.toArgument(parameter, made).stream());
+  }
+
+  private static Stream<MethodSymbol> beansMentioning(String type, JavaProject project) {
+    return project.filesContaining("@Bean").stream()
+        .filter(file -> !file.test() && !file.isInLibrary())
+        .filter(file -> project.contentOf(file).contains(type))
+        .flatMap(file -> project.typesIn(file).stream())
+        .flatMap(owner -> owner.declaredMethods(method -> method.hasAnnotation("Bean")));
+  }
+
+  /** Returns a method, or its implementations if it leaves a text to them. */
+  static Stream<MethodSymbol> bodiesOf(MethodSymbol method, TypedExpression call) {
+    return method.declaration().body().isEmpty() && method.returnType().is("java.lang.String")
+        ? method
+            .owner()
+            .project()
+            .subtypesOf(method.owner())
+            .filter(type -> isOwn(type) && type.source().filter(SourceFile::test).isEmpty())
+            .flatMap(type -> call.calleesOn(type).stream().limit(1))
+        : Stream.of(method);
   }
 }

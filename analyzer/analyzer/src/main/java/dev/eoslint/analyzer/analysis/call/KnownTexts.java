@@ -146,7 +146,8 @@ final class KnownTexts {
   }
 
   private String ofCall(Bound call) {
-    List<MethodSymbol> helpers = call.ownCallees().toList();
+    List<MethodSymbol> helpers =
+        call.ownCallees().flatMap(it -> Declarations.bodiesOf(it, call.code())).toList();
     String result =
         oneOf(
             helpers.stream()
@@ -268,7 +269,12 @@ final class KnownTexts {
     boolean client =
         CLIENTS.contains(field.declaration().type().simpleName())
             || field.type().symbol().filter(KnownTexts::declaresExchanges).isPresent();
-    return injected && client ? Declarations.beanOf(field).toList() : own;
+    Stream<TypedExpression> passed =
+        own.stream().flatMap(it -> it.local().stream()).flatMap(Declarations::passedByBeans);
+    return Stream.concat(
+            injected && client ? Declarations.beanOf(field) : own.stream(),
+            client || field.type().is("java.lang.String") ? passed : Stream.empty())
+        .toList();
   }
 
   private static boolean declaresExchanges(TypeSymbol type) {
