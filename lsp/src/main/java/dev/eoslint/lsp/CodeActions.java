@@ -3,7 +3,9 @@ package dev.eoslint.lsp;
 import dev.eoslint.analyzer.fix.Fix;
 import dev.eoslint.analyzer.fix.TextEdit;
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.lint.AcceptingComment;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.suppression.SuppressionInsertion;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.DeepStack;
@@ -19,6 +21,7 @@ import org.eclipse.lsp4j.CodeActionDisabled;
 import org.eclipse.lsp4j.CodeActionKind;
 import org.eclipse.lsp4j.CodeActionParams;
 import org.eclipse.lsp4j.CodeActionTriggerKind;
+import org.eclipse.lsp4j.Command;
 import org.eclipse.lsp4j.Position;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.WorkspaceEdit;
@@ -30,6 +33,9 @@ import org.eclipse.lsp4j.WorkspaceEdit;
 final class CodeActions {
 
   static final String FIX_ALL = CodeActionKind.SourceFixAll + ".eoslint";
+
+  /** The command that writes an inbox class. Its argument is the URI of a file of the listener. */
+  static final String ADD_INBOX = "eoslint.addInbox";
 
   private static final String FIX_ALL_TITLE = "Apply all safe fixes of eoslint in this file";
   private static final String REASON = "TODO: say why this is safe";
@@ -142,7 +148,8 @@ final class CodeActions {
       List<Marker> toFix, List<Marker> toSuppress, Optional<CodeAction> fixAll) {
     return DeepStack.call(() ->
         Stream.of(
-                inRange(toFix).stream().map(this::fix),
+                inRange(toFix).stream().filter(it -> it.origin().isPresent()).map(this::fix),
+                inRange(toSuppress).stream().map(this::inbox),
                 inRange(toSuppress).stream().map(this::suppression),
                 Stream.of(fixAll))
             .flatMap(each -> each.flatMap(Optional::stream))
@@ -222,11 +229,38 @@ final class CodeActions {
         + fix.risk().map(risk -> " (unsafe: " + risk + ")").orElse("");
   }
 
-  /** It needs only the rule and the line, so it also serves a finding of an earlier pass. */
+  private Optional<CodeAction> inbox(Marker marker) {
+    return marker
+        .snippets()
+        .flatMap(snippet -> snippet.inbox().stream())
+        .filter(inbox -> !inbox.exists())
+        .findFirst()
+        .map(inbox -> {
+          CodeAction action =
+              new CodeAction("Add the class %s (add-inbox)".formatted(inbox.name()));
+          action.setKind(CodeActionKind.QuickFix);
+          action.setDiagnostics(List.of(marker.diagnostic()));
+          action.setCommand(
+              new Command(action.getTitle(), ADD_INBOX, List.of(documents.uriOf(file))));
+          return action;
+        });
+  }
+
+  /** It needs only the rule, the line and any marks, so it also serves an earlier pass. */
   private Optional<CodeAction> suppression(Marker marker) {
+    if (marker.code().equals(MainCheckAccount.RULE) && marker.analysis().isEmpty()) {
+      // The result cache does not tell whether the comment has to list places.
+      return Optional.empty();
+    }
+    String places =
+        marker.review().map(it -> AcceptingComment.listOf(it.places().marks())).orElse("");
+    String title =
+        places.isEmpty()
+            ? "Suppress %s here, with a reason".formatted(marker.code())
+            : "Accept these places after a review, with a reason";
     Optional<Revision> now = documents.at(file).map(Document::current);
     return now.map(Revision::text)
-        .or(() -> marker.origin().flatMap(origin -> origin.analysis().textOf(file)))
+        .or(() -> marker.analysis().flatMap(analysis -> analysis.textOf(file)))
         .filter(text ->
             !catalogue.find(marker.code()).orElseThrow().tags().contains(ABOUT_SUPPRESSIONS))
         .flatMap(text -> insertion(marker, text))
@@ -235,9 +269,9 @@ final class CodeActions {
           Range place =
               new Places(documents.revisions(), documents).follow(file, new Range(start, start));
           return quickFix(
-              "Suppress %s here, with a reason".formatted(marker.code()),
+              title,
               edits.inserting(
-                  file, place, insertion.beforeReason(), REASON, insertion.afterReason()),
+                  file, place, insertion.beforeReason() + places, REASON, insertion.afterReason()),
               marker);
         });
   }

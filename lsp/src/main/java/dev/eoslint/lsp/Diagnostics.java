@@ -2,18 +2,28 @@ package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.OpenPlace;
 import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.reports.ListenerReview;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,19 +86,32 @@ final class Diagnostics {
     return new Marker(marker.file(), copy);
   }
 
-  /** Returns the findings and coverage gaps. */
+  /** Returns the findings, the reviews of listeners, and the coverage gaps. */
   List<Marker> ofSources() {
+    LintResult result = analysis.result();
+    Predicate<Finding> inReview =
+        ListenerReview.infosIn(result).or(finding -> finding.fixDetails().place().isPresent());
     List<Marker> markers = new ArrayList<>();
-    for (Finding finding : analysis.result().findings()) {
-      markers.add(
-          new Marker(
-              analysis.pathOf(finding.site()),
-              of(finding),
-              Optional.of(new Marker.Origin(analysis, finding))));
+    for (Finding finding : result.findings()) {
+      if (!finding.unfolded().stream().allMatch(inReview)) {
+        markers.add(
+            new Marker(
+                analysis.pathOf(finding.site()),
+                of(finding),
+                Optional.of(new Marker.Origin(analysis, finding)),
+                Optional.empty()));
+      }
     }
-    for (CoverageGap gap : analysis.result().coverage().gaps()) {
-      markers.add(
-          at(gap.site(), gap(rangeOf(gap.site()), severityOf(gap), gap.reason(), gap.remedy())));
+    Set<Site> reviewed = new HashSet<>();
+    for (ListenerReview review : ListenerReview.allIn(result)) {
+      markers.add(of(new Marker.Review(analysis, review)));
+      review.calls().forEach(call -> reviewed.add(call.site()));
+    }
+    for (CoverageGap gap : result.coverage().gaps()) {
+      if (!gap.kind().isAdvisory() || !reviewed.contains(gap.site())) {
+        markers.add(
+            at(gap.site(), gap(rangeOf(gap.site()), severityOf(gap), gap.reason(), gap.remedy())));
+      }
     }
     analysis
         .revisions()
@@ -139,6 +162,36 @@ final class Diagnostics {
       markers.add(at(entry.site(), stale));
     }
     return markers;
+  }
+
+  /** Returns one diagnostic at the listener. It is as severe as its places are for a build. */
+  private Marker of(Marker.Review review) {
+    ListenerReview places = review.places();
+    Site listener = places.heading().site();
+    Severity severity =
+        analysis.result().unfolded().stream()
+            .filter(it ->
+                it.fixDetails().place().map(OpenPlace::listener).equals(Optional.of(listener)))
+            .map(Finding::severity)
+            .max(Comparator.naturalOrder())
+            .orElse(Severity.INFO);
+    List<RelatedSite> related =
+        places.calls().stream().map(it -> new RelatedSite(it.site(), it.place().reason())).toList();
+    String fix = review.fixes().stream().map(SuggestedFix::text).collect(Collectors.joining(" "));
+    Diagnostic diagnostic =
+        of(
+            new Finding(
+                MainCheckAccount.RULE,
+                severity,
+                Confidence.HIGH,
+                "",
+                listener,
+                related,
+                List.of()));
+    diagnostic.setMessage(
+        lines(
+            places.heading().message(), String.join(" ", places.otherListeners()), "Fix: " + fix));
+    return new Marker(analysis.pathOf(listener), diagnostic, Optional.empty(), Optional.of(review));
   }
 
   Diagnostic of(Finding finding) {

@@ -142,6 +142,18 @@ final class Editor implements AutoCloseable {
     }
   }
 
+  /** Writes the inbox classes of a file's module, and shows the statements for their table. */
+  void addInbox(Path file, CompletableFuture<@Nullable Object> answer) {
+    CompletableFuture<InboxAddition> adding = workspace.addInbox(file);
+    Runnable finish =
+        () -> {
+          workspace.changedOnDisk(adding.join().written());
+          client.showMessage(adding.join().message());
+          answer.complete(null);
+        };
+    var _ = adding.whenComplete((_, _) -> run(() -> answering(answer, finish)));
+  }
+
   void awaitIdle(CompletableFuture<@Nullable Object> answer) {
     workspace.whenIdle(() -> answer.complete(null));
   }

@@ -1,6 +1,9 @@
 package dev.eoslint.lsp;
 
+import com.google.gson.JsonPrimitive;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -15,6 +18,8 @@ import org.eclipse.lsp4j.DidChangeWorkspaceFoldersParams;
 import org.eclipse.lsp4j.DidCloseTextDocumentParams;
 import org.eclipse.lsp4j.DidOpenTextDocumentParams;
 import org.eclipse.lsp4j.DidSaveTextDocumentParams;
+import org.eclipse.lsp4j.ExecuteCommandOptions;
+import org.eclipse.lsp4j.ExecuteCommandParams;
 import org.eclipse.lsp4j.Hover;
 import org.eclipse.lsp4j.HoverParams;
 import org.eclipse.lsp4j.InitializeParams;
@@ -148,6 +153,22 @@ final class Endpoints implements AutoCloseable {
     return ask((each, answer) -> each.codeActions(params, answer));
   }
 
+  @JsonRequest("workspace/executeCommand")
+  CompletableFuture<@Nullable Object> executeCommand(ExecuteCommandParams params) {
+    Optional<Path> file =
+        Optional.ofNullable(params.getArguments())
+            .filter(all -> params.getCommand().equals(CodeActions.ADD_INBOX) && all.size() == 1)
+            .flatMap(all ->
+                all.getFirst() instanceof JsonPrimitive uri
+                    ? FileUris.toPath(uri.getAsString())
+                    : Optional.empty());
+    return file.isEmpty()
+        ? refuse(
+            ResponseErrorCode.InvalidParams,
+            "The only command is %s, with the URI of a file.".formatted(CodeActions.ADD_INBOX))
+        : ask((each, answer) -> each.addInbox(file.get(), answer));
+  }
+
   /** Answers once all earlier changes are analyzed in full and published. */
   @JsonRequest("eoslint/awaitIdle")
   CompletableFuture<@Nullable Object> awaitIdle() {
@@ -205,6 +226,8 @@ final class Endpoints implements AutoCloseable {
     capabilities.setHoverProvider(true);
     capabilities.setCodeActionProvider(
         new CodeActionOptions(List.of(CodeActionKind.QuickFix, CodeActions.FIX_ALL)));
+    capabilities.setExecuteCommandProvider(
+        new ExecuteCommandOptions(List.of(CodeActions.ADD_INBOX)));
     return capabilities;
   }
 }

@@ -45,8 +45,7 @@ final class Hovers {
             .toList();
     Stream<String> fixes =
         markers.stream()
-            .flatMap(marker -> marker.origin().stream())
-            .flatMap(origin -> origin.finding().fixDetails().snippet().stream())
+            .flatMap(Marker::snippets)
             .distinct()
             .map(snippet -> "**Fix**\n\n" + FixCode.fenced(snippet));
     Stream<String> rules =

@@ -2,9 +2,14 @@ package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.fix.Fix;
 import dev.eoslint.analyzer.rule.Finding;
+import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.rule.SuggestedFix;
+import dev.eoslint.reports.ListenerReview;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.Range;
 
@@ -12,8 +17,9 @@ import org.eclipse.lsp4j.Range;
  * A diagnostic at its present place.
  *
  * @param origin empty if it is no finding, or comes from the result cache
+ * @param review the same for the review of a listener
  */
-record Marker(Path file, Diagnostic diagnostic, Optional<Origin> origin) {
+record Marker(Path file, Diagnostic diagnostic, Optional<Origin> origin, Optional<Review> review) {
 
   /** A finding, and the run that it is from. */
   record Origin(Analysis analysis, Finding finding) {
@@ -31,8 +37,28 @@ record Marker(Path file, Diagnostic diagnostic, Optional<Origin> origin) {
     }
   }
 
+  /** The review of a listener, and the run that it is from. */
+  record Review(Analysis analysis, ListenerReview places) {
+    /** Returns its fixes in the words of an editor. */
+    List<SuggestedFix> fixes() {
+      return places.fixes("the quick fix");
+    }
+  }
+
   Marker(Path file, Diagnostic diagnostic) {
-    this(file, diagnostic, Optional.empty());
+    this(file, diagnostic, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns the code that its fixes show. */
+  Stream<FixDetails.Snippet> snippets() {
+    return Stream.concat(
+            origin.stream().map(each -> each.finding().fixDetails().snippet()),
+            review.stream().flatMap(each -> each.fixes().stream()).map(SuggestedFix::snippet))
+        .flatMap(Optional::stream);
+  }
+
+  Optional<Analysis> analysis() {
+    return origin.map(Origin::analysis).or(() -> review.map(Review::analysis));
   }
 
   Optional<Fix> fix() {

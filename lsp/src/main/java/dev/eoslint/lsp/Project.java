@@ -175,6 +175,11 @@ final class Project {
             .flatMap(text -> inputs.noting(() -> FixAll.in(text, analysis.result(), lint))));
   }
 
+  InboxAddition addInbox(Path file) {
+    return InboxAddition.make(
+        linter, requestFor(Pass.Full.PASS).withBuffers(buffersOf(seen)), file);
+  }
+
   private LastResults.Key key() {
     return new LastResults.Key(scope, output.classPaths());
   }
@@ -198,11 +203,7 @@ final class Project {
   /** A baseline that cannot be read goes to {@code errors}, and accepts nothing. */
   private LintResult check(
       Pass pass, Map<Path, String> buffers, BooleanSupplier cancelled, Consumer<Notice> errors) {
-    LibrarySettings libraries = settings.values().libraries();
-    libraries = mavenRepository.map(libraries::withMavenRepository).orElse(libraries);
-    LintSettings narrowed =
-        pass.narrow(settings.values().withLibraries(libraries), linter.catalogue());
-    LintRequest request = new LintRequest(root, scope.inputs(), narrowed).withHome(scope.home());
+    LintRequest request = requestFor(pass);
     Function<LintRequest, LintResult> lint =
         each -> session.lintAround(pass::analyzes, each.withBuffers(buffers), cancelled);
     try {
@@ -212,8 +213,16 @@ final class Project {
         throw new IllegalStateException(unusable);
       }
       errors.accept(baseline.problem());
-      return lint.apply(request).withMinimumSeverity(narrowed.minimumSeverity());
+      return lint.apply(request).withMinimumSeverity(request.settings().minimumSeverity());
     }
+  }
+
+  private LintRequest requestFor(Pass pass) {
+    LibrarySettings libraries = settings.values().libraries();
+    libraries = mavenRepository.map(libraries::withMavenRepository).orElse(libraries);
+    LintSettings narrowed =
+        pass.narrow(settings.values().withLibraries(libraries), linter.catalogue());
+    return new LintRequest(root, scope.inputs(), narrowed).withHome(scope.home());
   }
 
   private static Map<Path, String> buffersOf(Map<Path, Revision> revisions) {

@@ -80,6 +80,11 @@ final class Projects {
     }
   }
 
+  /** Returns empty if the project is gone. */
+  Optional<InboxAddition> addInbox(ProjectScope scope, Path file) {
+    return Optional.ofNullable(byFolders.get(scope.folders())).map(it -> it.addInbox(file));
+  }
+
   private List<Project> activeFirst(Snapshot snapshot) {
     return byFolders.values().stream()
         .sorted(

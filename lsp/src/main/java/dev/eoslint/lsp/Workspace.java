@@ -113,6 +113,14 @@ final class Workspace implements AutoCloseable {
         () -> projects.recheck(request, open, cancelled), analysis::run);
   }
 
+  /** Goes after the run under way. */
+  CompletableFuture<InboxAddition> addInbox(Path file) {
+    Optional<ProjectScope> scope = latest.of(file).map(Findings::scope);
+    return CompletableFuture.supplyAsync(
+        () -> scope.flatMap(it -> projects.addInbox(it, file)).orElse(InboxAddition.OUTSIDE),
+        analysis::run);
+  }
+
   void changeFolders(Collection<Path> added, Collection<Path> removed) {
     folders.removeAll(removed);
     folders.addAll(added);

@@ -1,5 +1,7 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.model.InboxClass;
+
 /**
  * How the reader of a report runs eoslint.
  *
@@ -13,6 +15,7 @@ package dev.eoslint.reports;
  * @param everySeverity what looks for findings of every severity
  * @param allInfos what follows "run" in the advice on how to list every info
  * @param verbose the option that lists every place of a message
+ * @param addInbox what writes the inbox class
  */
 record Commands(
     String explainPrefix,
@@ -24,7 +27,8 @@ record Commands(
     String whyPrefix,
     String everySeverity,
     String allInfos,
-    String verbose) {
+    String verbose,
+    String addInbox) {
 
   static final Commands COMMAND_LINE =
       new Commands(
@@ -37,7 +41,8 @@ record Commands(
           "eoslint why ",
           "--min-severity=info",
           "with --show-infos",
-          "--verbose");
+          "--verbose",
+          InboxClass.COMMAND);
 
   static final Commands MAVEN =
       new Commands(
@@ -50,7 +55,8 @@ record Commands(
           "mvn eoslint:why -Deoslint.at=",
           "'mvn eoslint:check -Deoslint.minimumSeverity=info'",
           "with -Deoslint.showInfos",
-          "-X");
+          "-X",
+          "mvn eoslint:add-inbox");
 
   static final Commands GRADLE =
       new Commands(
@@ -63,7 +69,13 @@ record Commands(
           "gradle eoslintWhy --at=",
           "'gradle eoslintCheck --min-severity=info'",
           "'gradle eoslintCheck --show-infos'",
-          "--verbose");
+          "--verbose",
+          "gradle eoslintAddInbox");
+
+  /** Returns the text of a fix with the reader's own command. */
+  String inFix(String text) {
+    return text.replace(InboxClass.COMMAND, addInbox);
+  }
 
   String explain(String rule) {
     return explainPrefix + rule;

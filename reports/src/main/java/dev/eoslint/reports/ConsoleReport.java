@@ -299,8 +299,23 @@ public final class ConsoleReport implements Report {
     }
 
     private String describe(NamedItems.Group group) {
+      Optional<FindingGroup> review = group.review().map(ListenerReview::asGroup);
+      if (review.isPresent()) {
+        return block(
+                    review.get(),
+                    group.label(),
+                    group.checks(),
+                    Background.brief(review.get()),
+                    Paragraph::text)
+                .stripTrailing()
+            + "\n";
+      }
       return "%s: %s: %s [%s]"
-              .formatted(position(group.site()), group.label(), group.text(), group.checks())
+              .formatted(
+                  position(group.site()),
+                  group.label(),
+                  commands.inFix(group.text()),
+                  group.checks())
           + (style == ConsoleStyle.PLAIN ? "" : group.code());
     }
 
@@ -315,7 +330,7 @@ public final class ConsoleReport implements Report {
           .formatted(
               position(finding.site()),
               finding.severity().word(),
-              Printable.oneLine(Wording.withSteps(finding)),
+              Printable.oneLine(commands.inFix(Wording.withSteps(finding))),
               finding.rule());
     }
 
@@ -338,7 +353,15 @@ public final class ConsoleReport implements Report {
 
     private String block(
         FindingGroup group, Background background, Function<Paragraph, String> text) {
-      Severity severity = group.severity();
+      return block(group, group.severity().word(), group.first().rule(), background, text);
+    }
+
+    private String block(
+        FindingGroup group,
+        String label,
+        String name,
+        Background background,
+        Function<Paragraph, String> text) {
       // The stream knows the width of the terminal, and wraps the lines.
       MessageBody.Layout layout =
           new MessageBody.Layout(
@@ -350,8 +373,8 @@ public final class ConsoleReport implements Report {
       return "%s: %s [%s]\n%s\n%s\n"
           .formatted(
               palette.strong(position(group.site())),
-              palette.severity(severity, severity.word()),
-              group.first().rule(),
+              palette.severity(group.severity(), label),
+              name,
               palette.strong(Printable.oneLine(group.message())),
               new MessageBody(group, sources, layout)
                   .paragraphs(background).stream().map(text).collect(Collectors.joining()));

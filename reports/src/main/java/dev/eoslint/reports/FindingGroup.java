@@ -31,13 +31,16 @@ record FindingGroup(List<Finding> members) {
 
   /**
    * Groups findings by their cause, in the order of their first members. Findings of different
-   * severities stay apart, because only some of them may fail the build.
+   * severities stay apart, because only some of them may fail the build. An info on a call of a
+   * review has no group.
    */
   static List<FindingGroup> of(List<Finding> findings, Sources sources) {
     Map<List<Object>, List<Finding>> groups = new LinkedHashMap<>();
     for (Finding finding : findings) {
       for (Finding part : finding.unfolded()) {
-        groups.computeIfAbsent(key(part, finding, sources), key -> new ArrayList<>()).add(part);
+        if (!sources.isInReview(part)) {
+          groups.computeIfAbsent(key(part, finding, sources), key -> new ArrayList<>()).add(part);
+        }
       }
     }
     return groups.values().stream().map(FindingGroup::new).toList();

@@ -4,28 +4,42 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import dev.eoslint.analyzer.lint.AcceptingComment;
+import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.analyzer.lint.account.MainCheck;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
+import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Confidence;
+import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.OpenPlace;
 import dev.eoslint.analyzer.rule.OpenPlace.Work;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.rule.SuggestedFix;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The one question about the calls of a listener that were not checked: is it safe to retry? It is
  * worded from the calls that are left, since the baseline may have accepted others.
  */
-record ListenerReview(List<Call> calls) {
+public record ListenerReview(List<Call> calls) {
 
-  record Call(Site site, OpenPlace place) {
+  /** One place of the review. */
+  public record Call(Site site, OpenPlace place) {
     /** Returns the call of a finding or item; empty if that is no part of a review. */
     static Optional<Call> of(Site site, FixDetails fixDetails) {
       return fixDetails.place().map(place -> new Call(site, place));
@@ -37,7 +51,70 @@ record ListenerReview(List<Call> calls) {
     return calls.isEmpty() ? Optional.empty() : Optional.of(new ListenerReview(calls));
   }
 
-  FixDetails.Cause heading() {
+  /** Keeps each place once. */
+  public ListenerReview {
+    Set<Site> seen = new HashSet<>();
+    calls = calls.stream().filter(call -> seen.add(call.site())).toList();
+  }
+
+  /** Returns the review of each listener that has open places, whether or not they fail the run. */
+  public static List<ListenerReview> allIn(LintResult result) {
+    return Stream.concat(
+            result.unfolded().stream().map(each -> Call.of(each.site(), each.fixDetails())),
+            result.coverage().mainChecks().unchecked().stream()
+                .map(item -> Call.of(item.site(), item.fixDetails())))
+        .flatMap(Optional::stream)
+        .sorted(Comparator.comparing(Call::site))
+        .collect(groupingBy(call -> call.place().listener(), TreeMap::new, toList()))
+        .values()
+        .stream()
+        .map(ListenerReview::new)
+        .toList();
+  }
+
+  /**
+   * Returns a test for the infos that a review stands for. Beside it, they would give other advice
+   * on the same call. One that fails the run keeps its message.
+   */
+  public static Predicate<Finding> infosIn(LintResult result) {
+    Set<Site> places =
+        allIn(result).stream()
+            .flatMap(review -> review.calls().stream())
+            .map(Call::site)
+            .collect(toSet());
+    return finding ->
+        finding.severity() == Severity.INFO
+            && !result.summary().gate().fails(finding)
+            && places.contains(finding.site())
+            && MainCheck.of(finding.rule()).equals(Optional.of(MainCheck.EFFECTS));
+  }
+
+  /** Returns its calls as the members of a message, for a review that made no findings. */
+  FindingGroup asGroup() {
+    return new FindingGroup(
+        calls.stream()
+            .map(call ->
+                new Finding(
+                    MainCheckAccount.RULE,
+                    Severity.INFO,
+                    Confidence.HIGH,
+                    "",
+                    call.site(),
+                    List.of(),
+                    List.of(),
+                    "",
+                    "",
+                    Counterexample.NONE,
+                    List.of(),
+                    Optional.empty(),
+                    /* lowered= */ false,
+                    List.of(),
+                    FixDetails.NONE.at(call.place())))
+            .toList());
+  }
+
+  /** Returns the listener, and the sentence that counts its places. */
+  public FixDetails.Cause heading() {
     OpenPlace first = calls.get(0).place();
     List<String> counts =
         calls.stream()
@@ -72,7 +149,7 @@ record ListenerReview(List<Call> calls) {
   }
 
   /** Returns which other listeners get to the places, and so are part of the review. */
-  List<String> otherListeners() {
+  public List<String> otherListeners() {
     List<String> distinct = calls.stream().map(ListenerReview::othersOf).distinct().toList();
     return distinct.size() == 1
         ? distinct.stream().filter(names -> !names.isEmpty()).toList()
@@ -89,16 +166,23 @@ record ListenerReview(List<Call> calls) {
   /** Returns a line for each text that is not empty, with the places that have it. */
   private Stream<String> bySameText(Function<Call, String> text) {
     ShortPlaces names = new ShortPlaces(heading().site(), calls.stream().map(Call::site).toList());
-    return calls.stream()
-        .collect(groupingBy(text, LinkedHashMap::new, mapping(Call::site, toList())))
-        .entrySet()
-        .stream()
+    return placesBy(text).entrySet().stream()
         .filter(each -> !each.getKey().isEmpty())
         .map(each -> names.together(each.getValue()) + ": " + each.getKey());
   }
 
-  /** Returns how to make the calls safe, and then how to accept them. */
-  List<SuggestedFix> fixes() {
+  /** Returns the places by their reasons, in the order of the code. */
+  public Map<String, List<Site>> byReason() {
+    return placesBy(call -> call.place().reason());
+  }
+
+  private Map<String, List<Site>> placesBy(Function<Call, String> text) {
+    return calls.stream()
+        .collect(groupingBy(text, LinkedHashMap::new, mapping(Call::site, toList())));
+  }
+
+  /** Returns how to make the calls safe. */
+  private List<SuggestedFix> cures() {
     List<SuggestedFix> fixes = new ArrayList<>();
     calls.stream().flatMap(call -> call.place().fix().stream()).findFirst().ifPresent(fixes::add);
     if (calls.stream().anyMatch(call -> call.place().work() == Work.REQUEST)) {
@@ -106,14 +190,26 @@ record ListenerReview(List<Call> calls) {
           SuggestedFix.of(
               "Give each request a key from the record, if its receiver drops repeats by one."));
     }
-    List<String> marks = calls.stream().flatMap(call -> call.place().marks().stream()).toList();
+    return fixes;
+  }
+
+  /** Returns what a comment at the listener lists in order to accept the places. */
+  public List<String> marks() {
+    return calls.stream().flatMap(call -> call.place().marks().stream()).toList();
+  }
+
+  /** Returns the cures, and then the advice to accept the places in a way that the caller names. */
+  public List<SuggestedFix> fixes(String acceptance) {
+    List<SuggestedFix> fixes = new ArrayList<>(cures());
     fixes.add(
         SuggestedFix.of(
-                "%s that a retry does no harm at these places, and accept them with this comment above line %s."
-                    .formatted(
-                        fixes.isEmpty() ? "Check" : "Or, for what is left, check",
-                        heading().site().startLine()))
-            .showing(Optional.of(AcceptingComment.ofListener(marks))));
+                "%s that a retry does no harm at these places, and accept them with %s."
+                    .formatted(fixes.isEmpty() ? "Check" : "Or check", acceptance))
+            .showing(Optional.of(AcceptingComment.ofListener(marks()))));
     return fixes;
+  }
+
+  List<SuggestedFix> fixes() {
+    return fixes("this comment above line " + heading().site().startLine());
   }
 }

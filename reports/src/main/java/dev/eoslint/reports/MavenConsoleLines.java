@@ -202,7 +202,19 @@ public final class MavenConsoleLines {
                     position(group.site()),
                     group.label(),
                     group.checks(),
-                    group.text() + group.code()));
+                    group
+                        .review()
+                        .map(this::text)
+                        .orElseGet(() -> Commands.MAVEN.inFix(group.text()) + group.code())));
+  }
+
+  private String text(ListenerReview review) {
+    FindingGroup group = review.asGroup();
+    return new MessageBody(group, sources, BRIEF)
+        .paragraphs(Background.brief(group)).stream()
+            .map(Paragraph::text)
+            .collect(Collectors.joining("", Printable.oneLine(group.message()) + "\n", ""))
+            .stripTrailing();
   }
 
   /** Returns the line that counts the outcomes of each main check; empty without Kafka. */

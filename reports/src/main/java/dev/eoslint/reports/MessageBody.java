@@ -48,7 +48,7 @@ final class MessageBody {
 
   List<Paragraph> paragraphs(Background background) {
     List<Paragraph> paragraphs = new ArrayList<>();
-    paragraphs.add(where());
+    paragraphs.add(where(/* withReasons= */ true));
     paragraphs.add(
         new Paragraph(labeled(group.review().isPresent() ? "see" : "why", group.why()), ""));
     paragraphs.add(Paragraph.always(lines(background)));
@@ -71,16 +71,32 @@ final class MessageBody {
 
   /** Returns only the places and what to do there. */
   List<Paragraph> withoutReasons() {
-    return Stream.concat(Stream.of(where()), fixes().stream()).toList();
+    return Stream.concat(Stream.of(where(/* withReasons= */ false)), fixes().stream()).toList();
   }
 
-  private Paragraph where() {
+  private Paragraph where(boolean withReasons) {
     return Paragraph.always(
         group
             .review()
-            .map(review ->
-                review.lines().stream().map(line -> labeled("at", line)).collect(joining()))
+            .map(review -> placesOf(review, withReasons))
             .orElseGet(() -> group.cause().isPresent() ? table() : frameAndOthers()));
+  }
+
+  /**
+   * Lists every place, since the comment accepts them all. Those with one reason share its line.
+   */
+  private String placesOf(ListenerReview review, boolean withReasons) {
+    StringBuilder lines = new StringBuilder();
+    review
+        .byReason()
+        .forEach((reason, sites) -> {
+          lines.append(
+              layout.quotesSource()
+                  ? rows(group.members().stream().filter(it -> sites.contains(it.site())).toList())
+                  : labeled("at", places.together(sites)));
+          lines.append(labeled("why", withReasons ? reason : ""));
+        });
+    return lines.toString();
   }
 
   private List<Paragraph> fixes() {
@@ -105,6 +121,11 @@ final class MessageBody {
     if (listed.stream().map(this::codeAt).distinct().count() == 1) {
       return labeled("at", inOneLine(group.places()));
     }
+    return rows(listed)
+        + countOfUnlisted(group.places()).map(count -> "  " + count + "\n").orElse("");
+  }
+
+  private String rows(List<Finding> listed) {
     int width = listed.stream().map(this::nameOf).mapToInt(DisplayWidth::of).max().orElse(0);
     StringBuilder table = new StringBuilder();
     for (Finding member : listed) {
@@ -113,7 +134,7 @@ final class MessageBody {
       table.append(layout.palette().guide(margin));
       table.append(codeAt(member)).append(group.otherRuleOf(member)).append('\n');
     }
-    return table + countOfUnlisted(group.places()).map(count -> "  " + count + "\n").orElse("");
+    return table.toString();
   }
 
   private String nameOf(Finding member) {
@@ -165,7 +186,8 @@ final class MessageBody {
     List<Finding> members = alike.stream().flatMap(fix -> fix.members().stream()).toList();
     String scope = oneOfSeveral ? group.leadOf(members) : "";
     List<Paragraph> paragraphs = new ArrayList<>();
-    paragraphs.add(Paragraph.always(labeled("fix", scope + alike.get(0).text())));
+    paragraphs.add(
+        Paragraph.always(labeled("fix", scope + layout.commands().inFix(alike.get(0).text()))));
     for (FindingGroup.SharedFix fix : alike.stream().limit(SHOWN_SNIPPETS).toList()) {
       if (fix.snippet().isPresent()) {
         if (alike.size() > 1) {

@@ -41,7 +41,7 @@ final class NamedItems {
           .or(() -> items.get(0).cause().filter(any -> places().size() > 1));
     }
 
-    private Optional<ListenerReview> review() {
+    Optional<ListenerReview> review() {
       return ListenerReview.of(
           items.stream()
               .filter(any -> byListener)

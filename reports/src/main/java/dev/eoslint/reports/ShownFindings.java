@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -25,8 +26,10 @@ final class ShownFindings {
 
   ShownFindings(LintResult result, boolean allInfos) {
     Map<String, Set<Object>> messages = new TreeMap<>();
+    Predicate<Finding> inReview = ListenerReview.infosIn(result);
     for (Finding finding : result.inReadingOrder()) {
       if (allInfos
+          || finding.unfolded().stream().allMatch(inReview)
           || finding.severity() != Severity.INFO
           || admit(finding, messages.computeIfAbsent(finding.rule(), rule -> new HashSet<>()))) {
         shown.add(finding);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +22,19 @@ import org.jspecify.annotations.Nullable;
 final class Sources {
 
   private final SourceTree tree;
+  private final Predicate<Finding> reviewed;
   private @Nullable String lastPath;
   private Optional<SourceText> last = Optional.empty();
   private @Nullable List<FreeText> freeTextOfLast;
 
   Sources(LintResult result) {
     this.tree = result.sources();
+    this.reviewed = ListenerReview.infosIn(result);
+  }
+
+  /** Returns whether the review of a listener stands for a finding. */
+  boolean isInReview(Finding finding) {
+    return reviewed.test(finding);
   }
 
   /** Returns the text of {@code path}; empty when it is not in the scope of the run. */

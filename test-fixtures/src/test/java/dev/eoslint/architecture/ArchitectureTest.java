@@ -185,7 +185,8 @@ final class ArchitectureTest {
         new Room(FIXER, MODEL, RULE, SOURCE, FIX, LINT, CHECK),
         new Room(RULES, KAFKA, MODEL, RULE),
         new Room(REPORTS, GIT, KAFKA, MODEL, RULE, SOURCE, FIX, LINT, FIXER),
-        new Room(LSP, MODEL, RULE, SOURCE, CONFIG, FRONTEND, FIX, LINT, BASELINE, CHECK, REPORTS),
+        new Room(
+            LSP, MODEL, RULE, SOURCE, CONFIG, FRONTEND, FIX, LINT, BASELINE, CHECK, FIXER, REPORTS),
         new Room(CLI, FORK, LSP, KAFKA, MODEL, RULE, SOURCE, LINT, CHECK, FIXER, RULES, REPORTS),
         new Room(FORK),
         new Room(

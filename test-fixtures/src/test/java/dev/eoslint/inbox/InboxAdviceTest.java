@@ -35,7 +35,7 @@ final class InboxAdviceTest {
 
     assertThat(finding.fix())
         .isEqualTo(
-            "Add the class KafkaInbox with 'eoslint add-inbox' (mvn eoslint:add-inbox, gradle eoslintAddInbox)."
+            "Add the class KafkaInbox with 'eoslint add-inbox'."
                 + " In Billing.bill(), move the database writes into inbox.runOnce(), and then send.");
     assertThat(codeOf(finding))
         .isEqualTo(

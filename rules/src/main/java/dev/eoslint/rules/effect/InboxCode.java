@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.FixContext.RecordVariable;
 import dev.eoslint.analyzer.model.InboxCall;
 import dev.eoslint.analyzer.model.InboxCall.Sender;
+import dev.eoslint.analyzer.model.InboxClass;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,8 +24,7 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesS
     String adding =
         call.type().exists()
             ? ""
-            : "Add the class %s with 'eoslint add-inbox' (mvn eoslint:add-inbox, gradle eoslintAddInbox). "
-                .formatted(call.type().name());
+            : "Add the class %s with '%s'. ".formatted(call.type().name(), InboxClass.COMMAND);
     String text =
         "%sIn %s(), %smove the %s into %s()%s."
             .formatted(

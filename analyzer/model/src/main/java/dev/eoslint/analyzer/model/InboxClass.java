@@ -25,6 +25,9 @@ public record InboxClass(
     String table,
     boolean awaitsMigrations) {
 
+  /** How a fix names the command. The report of a build tool puts its own in that place. */
+  public static final String COMMAND = "eoslint add-inbox";
+
   /** What it opens its transaction on. */
   public enum Client {
     JDBC,
