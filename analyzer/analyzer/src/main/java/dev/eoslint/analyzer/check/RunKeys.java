@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.lint.Mistakes;
 import dev.eoslint.analyzer.lint.SuppressedFinding;
 import dev.eoslint.analyzer.lint.account.CallUses;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
+import dev.eoslint.analyzer.lint.account.MainCheck;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
@@ -48,18 +49,25 @@ final class RunKeys {
                     mistakes.kindOf(each),
                     mistakes.safeCallsBeside(each),
                     List.of())
-                .withCalls(callsOf(each, mistakes.calls())),
+                .withCalls(callsOf(each, mistakes.calls(), undecided)),
         each ->
             each.rule().equals(MainCheckAccount.RULE)
                 ? undecided.getOrDefault(each.site(), List.of())
                 : List.of());
   }
 
-  /** Returns no targets for a place that was not checked, since its marks must stay the same. */
-  private static Calls callsOf(Finding finding, CallUses calls) {
-    List<String> marks = calls.marksOf(finding.site());
-    return finding.rule().equals(MainCheckAccount.RULE)
-        ? new Calls(marks, List.of())
-        : new Calls(marks, calls.targetsOf(finding.site()));
+  /**
+   * Returns no targets for a place that was not checked, since its marks must stay the same. One
+   * with an undecided setting has no marks either: they would not show a change of its value.
+   */
+  private static Calls callsOf(Finding finding, CallUses calls, Map<Site, List<String>> undecided) {
+    Site site = finding.site();
+    if (!finding.rule().equals(MainCheckAccount.RULE)) {
+      return new Calls(calls.marksOf(site), calls.targetsOf(site));
+    }
+    return undecided.getOrDefault(site, List.of()).stream()
+            .allMatch(MainCheck.EFFECTS.word()::equals)
+        ? new Calls(calls.marksOf(site), List.of())
+        : Calls.NONE;
   }
 }
