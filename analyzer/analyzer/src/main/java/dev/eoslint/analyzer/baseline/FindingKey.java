@@ -82,7 +82,7 @@ public record FindingKey(
       return checksum.equals(earlier.checksum);
     }
     return hasOnlyChecksOf(earlier)
-        && (calls().marks().isEmpty() || earlier.calls().marks().isEmpty()
+        && ((calls().marks().isEmpty() || earlier.calls().marks().isEmpty())
             ? review().map(Review::value).equals(earlier.review().map(Review::value))
             : calls().areAmong(earlier.calls()));
   }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.facts.FlowFact;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.CallUse;
+import dev.eoslint.analyzer.model.DatabaseCommit;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.EntityChange;
 import dev.eoslint.analyzer.model.EvidentTransaction;
@@ -78,6 +79,10 @@ public final class CallSurvey {
             .flatMap(effect -> Stream.of(effect.site(), lastOwnCallOf(effect)));
     return Stream.of(
             effects,
+            facts.scopes().stream()
+                .flatMap(scope -> scope.actions().stream())
+                .filter(DatabaseCommit.class::isInstance)
+                .map(Action::site),
             flows.stream().flatMap(flow -> flow.grounds().gaps().stream()).map(Grounds.Gap::site),
             facts.seen(UnreadCall.class).stream().map(UnreadCall::site),
             facts.seen(SwitchedOffCall.class).stream().map(SwitchedOffCall::site),

@@ -181,10 +181,14 @@ final class KnownTexts {
   private String ofConstant(Bound code) {
     String name =
         code.expression().lastName().filter(it -> it.matches("[A-Z][A-Z0-9_]+")).orElse("");
+    if (!(code.expression() instanceof Expression.Select select)) {
+      return name;
+    } else if (name.isEmpty()) {
+      // The resolver does not know the fields of an enum's constant.
+      return isSecret(select.name()) ? "" : of(code.part(select.scope()));
+    }
     Optional<TypeSymbol> owner =
-        code.expression() instanceof Expression.Select select && !name.isEmpty()
-            ? code.code().part(select.scope()).likelyType().flatMap(JavaType::symbol)
-            : Optional.empty();
+        code.code().part(select.scope()).likelyType().flatMap(JavaType::symbol);
     return owner.filter(Declarations::isOwn).stream()
         .flatMap(type ->
             type.declaration().enumConstants().stream()
@@ -242,15 +246,7 @@ final class KnownTexts {
     return chain.receiver().map(KnownTexts::startOf).orElse(chain);
   }
 
-  /** Returns what a field is set to, or else what is known of the object that has it. */
   private String ofField(FieldSymbol field, Bound use) {
-    String text = assignedTo(field, use);
-    return text.isEmpty() && use.expression() instanceof Expression.Select select
-        ? of(use.part(select.scope()))
-        : text;
-  }
-
-  private String assignedTo(FieldSymbol field, Bound use) {
     return settings
         .injectedBy(field.declaration().annotations(), field.owner())
         .or(() -> settings.readBy(use.code()))
