@@ -30,6 +30,6 @@ record RequireCompiledOption(Arguments arguments) {
         result.coverage().gaps().stream()
             .filter(CoverageGap::uncompiled)
             .map(gap -> new Notice(Notice.Level.INCOMPLETE, gap.site(), MESSAGE));
-    return result.withNotices(failures.toList());
+    return result.withNotices(failures.toList()).withGate(gate -> gate.withFailOnIncomplete(true));
   }
 }

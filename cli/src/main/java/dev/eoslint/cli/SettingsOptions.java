@@ -45,7 +45,7 @@ final class SettingsOptions {
   private static final Option FAIL_ON_INCOMPLETE =
       Usage.negatable(
           "fail-on-incomplete",
-          "Exit with code 3 for each file that could not be analyzed, or for none. Default: unless the file is accepted as not checked, or --fail-on is never.");
+          "Exit with code 3 for each file that could not be analyzed, or for none. Default: unless a comment accepts the file as not checked.");
   private static final Option FAIL_ON_STALE_BASELINE =
       Usage.negatable(
           "fail-on-stale-baseline",

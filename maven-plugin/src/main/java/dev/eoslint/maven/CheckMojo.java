@@ -114,7 +114,7 @@ public final class CheckMojo extends GateMojo {
 
   /**
    * Whether a file of the module that could not be analyzed fails the build. Defaults to the
-   * settings file. Without it, such a file fails unless it is accepted as not checked.
+   * settings file. Without it, such a file fails unless a comment accepts it as not checked.
    *
    * @since 0.1.0
    */

@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.reports.MavenConsoleLines;
 import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -82,7 +83,7 @@ final class IdeMarkers {
     List<Marker> markers =
         Stream.concat(
                 result.inReadingOrder().stream().map(Marker::of),
-                result.coverage().failingGaps().stream().map(Marker::of))
+                new MavenConsoleLines(result).gapsToWarnOf().stream().map(Marker::of))
             .map(Marker::inProject)
             .toList();
     Path realModule = realModule();

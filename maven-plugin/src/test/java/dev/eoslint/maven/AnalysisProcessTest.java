@@ -114,6 +114,7 @@ final class AnalysisProcessTest {
     cache = new CacheLocation(Optional.of(cacheFolder), List.of(plugin));
     CheckJob job = job("shop", Comparison.BASELINE);
     Outputs first = new ForkedOutputs(job.runIn(cache.open()), () -> start(job));
+    first.get(new GoalOutput.Checked());
     byte[] findings = first.get(FINDINGS).encode();
     assertThat(first.areReused()).isFalse();
 

@@ -50,7 +50,7 @@ final class AnalyzerTest {
   void createProject() throws IOException {
     root = folder.toRealPath().resolve("shop");
     Files.createDirectories(root.resolve(".mvn"));
-    write("pricing/pom.xml", "<project/>");
+    write("pricing/pom.xml", "<project><artifactId>pricing</artifactId></project>");
     write("pricing/src/main/java/Writer.java", WRITER);
   }
 
@@ -251,7 +251,7 @@ final class AnalyzerTest {
 
   @Test
   void partialBuildLeavesTheBaselineOfOtherModulesAlone() throws Exception {
-    write("billing/pom.xml", "<project/>");
+    write("billing/pom.xml", "<project><artifactId>billing</artifactId></project>");
     AnalysisOptions options = options(Optional.empty(), RuleSelection.NONE);
     assertThat(analyzer("billing").updateBaseline(options, Optional.empty(), false).added())
         .isZero();

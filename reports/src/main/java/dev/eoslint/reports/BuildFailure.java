@@ -73,7 +73,7 @@ public final class BuildFailure {
         .gate()
         .failingFaults(result)
         .forEach(fault -> lines.add(line(fault.site(), fault.message())));
-    lines.add("Fix or exclude these files. To pass without them, set 'failOnIncomplete' to false.");
+    lines.add("To let such a build pass, set 'failOnIncomplete' to false.");
     return lines;
   }
 
@@ -127,7 +127,7 @@ public final class BuildFailure {
   }
 
   private String line(Site site, String text) {
-    return "  %s: %s".formatted(placeOf(site), text);
+    return site.file().equals(".") ? "  " + text : "  %s: %s".formatted(placeOf(site), text);
   }
 
   private Optional<String> ofOtherModules(LintResult build) {

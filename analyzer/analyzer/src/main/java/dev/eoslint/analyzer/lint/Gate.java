@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.lint;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Site;
@@ -94,16 +95,17 @@ public record Gate(
 
   /**
    * Returns the files that could not be analyzed, and the internal errors, that fail the run. By
-   * default, that is all but those whose place the team has accepted as not checked.
+   * default, that is all but the files that a comment accepts as not checked.
    */
   public List<Notice> failingFaults(LintResult result) {
-    if (failOnIncomplete.isPresent() || failOn == FailingLevel.NEVER) {
-      return failOnIncomplete.orElse(false) ? result.failures() : List.of();
+    if (failOnIncomplete.isPresent()) {
+      return failOnIncomplete.get() ? result.failures() : List.of();
     }
     Set<Site> accepted =
-        result.coverage().mainChecks().items().stream()
-            .filter(item -> item.outcome() == CheckedItem.Outcome.ACCEPTED)
-            .map(CheckedItem::site)
+        result.suppressed().stream()
+            .map(SuppressedFinding::finding)
+            .filter(finding -> finding.rule().equals(MainCheckAccount.RULE))
+            .map(Finding::site)
             .collect(Collectors.toSet());
     return result.failures().stream().filter(fault -> !accepted.contains(fault.site())).toList();
   }

@@ -18,7 +18,7 @@ enum SettingKey {
   FAIL_ON_GAPS("failOnGaps", "Whether a coverage gap that is not advisory fails the run."),
   FAIL_ON_INCOMPLETE(
       "failOnIncomplete",
-      "Whether a file that could not be analyzed fails the run. By default it does, unless it is accepted."),
+      "Whether a file that could not be analyzed fails the run. By default it does, unless a comment accepts it."),
   FAIL_ON_STALE_BASELINE(
       "failOnStaleBaseline",
       "Whether a baseline that needs pruning fails the run. By default, only the entry of a fixed mistake does."),

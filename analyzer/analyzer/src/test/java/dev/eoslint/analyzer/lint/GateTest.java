@@ -40,7 +40,7 @@ final class GateTest {
   @ParameterizedTest
   @CsvSource({
     "WARNING, , INCOMPLETE",
-    "NEVER, , PASSED",
+    "NEVER, , INCOMPLETE",
     "NEVER, true, INCOMPLETE",
     "INFO, false, PASSED"
   })
