@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -179,15 +180,23 @@ final class ClassPathOptionTest {
     assertThat(project.run("--format=json").out())
         .contains("its settings manually." + hint, "include its sources." + hint);
     assertThat(project.run("--format=json", starter.option()).out()).doesNotContain("It may be in");
-    assertThat(project.run().err()).doesNotContain("has recorded");
-    project.write("orders/target/eoslint/classpath.txt", starter.jar() + "\n");
-    assertThat(project.run().err())
-        .contains("add --classpath @orders/target/eoslint/classpath.txt");
-    assertThat(project.findings()).doesNotContain(FOUND);
-    assertThat(project.findings("--classpath=@orders/target/eoslint/classpath.txt"))
-        .contains(FOUND);
     assertThat(project.run("map", "--format=markdown").out())
         .contains("its settings manually.")
         .doesNotContain("It may be in");
+  }
+
+  @Test
+  void classPathOfTheLastBuildIsUsedUntilABuildFileChanges() throws IOException {
+    ScratchProject project = starter.project();
+    assertThat(project.findings()).doesNotContain(FOUND);
+
+    project.write("orders/target/eoslint/classpath.txt", starter.jar() + "\n");
+    assertThat(project.findings()).contains(FOUND);
+    assertThat(project.run().err()).doesNotContain("out of date");
+
+    Files.setLastModifiedTime(
+        project.root().resolve("orders/target/eoslint/classpath.txt"), FileTime.fromMillis(0));
+    assertThat(project.findings()).doesNotContain(FOUND);
+    assertThat(project.run().err()).contains("The jars of 1 module were not read", "out of date");
   }
 }

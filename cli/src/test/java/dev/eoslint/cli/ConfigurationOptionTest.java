@@ -81,7 +81,8 @@ final class ConfigurationOptionTest {
     project.git("init", "-q");
     project.commit();
     project.write("ops/prod.yml", WRONG.replace("true", "false # Reworded."));
-    assertThat(project.findings(GATE, "--changed-since=HEAD", OPTION)).isEmpty();
+    assertThat(project.findings(GATE, "--no-fail-on-unchecked", "--changed-since=HEAD", OPTION))
+        .isEmpty();
     project.write("ops/prod.yml", WRONG);
     assertThat(project.findings(GATE, "--changed-since=HEAD", OPTION.replace("../", "")))
         .containsExactly("ops/prod.yml" + AUTO_COMMITS);

@@ -1,6 +1,7 @@
 package dev.eoslint.cli;
 
 import static dev.eoslint.cli.DeployedRentals.AUTO_COMMITS;
+import static dev.eoslint.cli.DeployedRentals.NOT_CHECKED;
 import static dev.eoslint.cli.DeployedRentals.PACKAGED;
 import static dev.eoslint.cli.DeployedRentals.deployment;
 import static dev.eoslint.cli.SharedLibraryProject.RENTALS;
@@ -114,7 +115,8 @@ final class EnvironmentsTest {
         "k8s/secret.yaml",
         "kind: Secret~metadata: {name: own}~stringData:~  application.yml: |~    KEY: true");
 
-    assertThat(project.run().exitCode()).isEqualTo(exitCode);
+    assertThat(project.run("--no-fail-on-unchecked").exitCode()).isEqualTo(exitCode);
+    assertThat(project.run().exitCode()).isOne();
   }
 
   @ParameterizedTest
@@ -241,7 +243,7 @@ final class EnvironmentsTest {
     write("chart/values.yaml", "secrets: {VARIABLE: 'false'}");
     write("chart/templates/app.yaml", deployment("", "envFrom: [{secretRef: {name: own}}]"));
 
-    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.findings(GATE)).containsExactly("chart/values.yaml" + NOT_CHECKED);
     assertThat(project.run("--show-gaps").toString()).contains("chart/values.yaml:1");
   }
 
@@ -300,7 +302,7 @@ final class EnvironmentsTest {
         "k8s/map.yaml",
         "kind: ConfigMap~metadata: {name: own}~data:~  kafka.yml: |~    KEY: false");
 
-    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.findings(GATE)).containsExactly("k8s/map.yaml" + NOT_CHECKED);
     assertThat(project.run("--show-gaps").toString()).contains("k8s/map.yaml:5");
   }
 
@@ -364,7 +366,8 @@ final class EnvironmentsTest {
     write(PACKAGED, project.read(PACKAGED) + "KEY=true");
     write("ops/prod.env", line);
 
-    assertThat(project.findings(GATE)).containsExactly(PACKAGED + AUTO_COMMITS);
+    assertThat(project.findings(GATE, "--no-fail-on-unchecked"))
+        .containsExactly(PACKAGED + AUTO_COMMITS);
     assertThat(project.run("--fail-on=error").exitCode()).isEqualTo(exitCode);
   }
 
@@ -439,7 +442,7 @@ final class EnvironmentsTest {
             "env: [{name: SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX, value: tx-}]");
     write("k8s/prod/rentals.yaml", single);
     write("k8s/staging/repairs.yaml", single.replace("rentals", "repairs"));
-    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.findings(GATE, "--no-fail-on-unchecked")).isEmpty();
 
     write("k8s/qa/rentals.yaml", deployment("", ""));
     write("k8s/staging/rentals.yaml", single);

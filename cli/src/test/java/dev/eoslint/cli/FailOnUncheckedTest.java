@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The items of the main checks from the sources to the console, with and without the option. */
 final class FailOnUncheckedTest {
   private static final String OPTION = "--fail-on-unchecked";
+  private static final String OFF = "--no-fail-on-unchecked";
   private static final String FILE = "src/main/resources/application.properties";
   private static final String ID = "spring.kafka.producer.transaction-id-prefix=${TX}\n";
   private static final String FINDING = FILE + " not-checked";
@@ -55,7 +56,7 @@ final class FailOnUncheckedTest {
         "--fail-on=error"
       })
   void itemIsAlwaysNamedAndFailsOnlyWithTheOption(String other) {
-    Call.Outcome without = project.run(other);
+    Call.Outcome without = project.run(other, OFF);
     assertThat(without.exitCode()).isZero();
     assertThat(without.out()).isEmpty();
     assertThat(without.err())
@@ -82,6 +83,12 @@ final class FailOnUncheckedTest {
   }
 
   @Test
+  void lastMentionOfTheOptionWins() {
+    assertThat(project.run(OPTION, OFF).exitCode()).isZero();
+    assertThat(project.run(OFF, OPTION).exitCode()).isOne();
+  }
+
+  @Test
   void settingsFileHasTheOption() throws IOException {
     project.write(".eoslint.yml", "failOnUnchecked: true");
     assertThat(project.findings()).containsExactly(FINDING);
@@ -102,7 +109,7 @@ final class FailOnUncheckedTest {
     project.write(FILE, "# eoslint:ignore[" + rule + "] TX is the pod\n" + ID);
     assertThat(project.findings()).isEmpty();
     assertThat(project.findings(OPTION)).isEmpty();
-    assertThat(project.run().err())
+    assertThat(project.run(OFF).err())
         .contains("transactional-id 1 accepted")
         .doesNotContain("suppressed", ": gap: ");
     assertThat(project.run(OPTION).err()).contains("transactional-id 1 accepted", "1 suppressed");
@@ -160,7 +167,7 @@ final class FailOnUncheckedTest {
     assertThat(project.findings(OPTION)).isEmpty();
     assertThat(project.run(OPTION).err())
         .contains("transactional-id 1 accepted", "1 in the baseline");
-    assertThat(project.run().err())
+    assertThat(project.run(OFF).err())
         .contains("transactional-id 1 accepted")
         .doesNotContain("baseline");
 

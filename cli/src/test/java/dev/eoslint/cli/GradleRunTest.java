@@ -73,12 +73,11 @@ final class GradleRunTest {
   }
 
   @Test
-  void staleBaselineFailsOnRequest() throws IOException {
+  void entryOfAFixedMistakeFailsUnlessThatIsOff() throws IOException {
     run("baseline");
     project.write(ScratchProject.RELAY, "class Relay {}");
-    assertThat(run("check")).isEmpty();
-    assertThat(run("check", "failOnStaleBaseline=true").orElseThrow())
-        .contains("eoslintBaseline --prune");
+    assertThat(run("check", "failOnStaleBaseline=false")).isEmpty();
+    assertThat(run("check").orElseThrow()).contains("eoslintBaseline --prune");
   }
 
   @Test

@@ -68,13 +68,13 @@ final class MainTest {
   }
 
   @Test
-  void findsNothingWrongWithAnIdOfThisInstance() throws IOException {
+  void onlyNamesAnIdWithAPartFromOutside() throws IOException {
     Outcome outcome =
         lint(
             "config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG,"
                 + " \"journal-\" + System.getenv(\"POD_NAME\"));");
 
-    assertThat(outcome.out()).isEmpty();
+    assertThat(outcome.out()).hasLineCount(1).contains(": info: ", "POD_NAME", "[not-checked]");
     assertThat(outcome.exitCode()).isZero();
   }
 }

@@ -193,7 +193,8 @@ final class MavenValuesTest {
         new LintRequest(
             project.root(),
             List.of(app),
-            LintSettings.defaults(),
+            // The project has settings, but no code.
+            LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false)),
             List.of(ResolvedModule.unresolved(app, invocation)));
     return new Checker(ScratchProject.linter(), request)
         .run(new Comparison(false, Optional.of("HEAD")));

@@ -107,7 +107,8 @@ final class PeersTest {
     }
 
     assertThat(stock.run(REUSED).out()).contains(severity, "also used by the service 'orders'");
-    assertThat(stock.findings("--select=hardcoded-transactional-id")).isEmpty();
+    assertThat(stock.findings("--select=hardcoded-transactional-id", "--no-fail-on-unchecked"))
+        .isEmpty();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.eoslint.cli;
 
+import static dev.eoslint.cli.DeployedRentals.NOT_CHECKED;
 import static dev.eoslint.cli.SharedLibraryProject.PROPERTIES;
 import static dev.eoslint.cli.SharedLibraryProject.RENTALS;
 import static dev.eoslint.cli.SharedLibraryProject.REPAIRS;
@@ -59,7 +60,7 @@ final class ProductionSettingsTest {
   void fileIsAGapUntilTheSettingsNameIt(String name, String part, String text) throws IOException {
     String file = "ops/" + name;
     project.write(file, expand(text));
-    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.findings(GATE)).containsExactly(file + NOT_CHECKED);
     assertThat(project.run("--show-gaps").toString()).contains(file, "under 'configuration'");
 
     project.write(".eoslint.yml", "configuration:\n  %s: ['%s']".formatted(RENTALS, file + part));
@@ -102,7 +103,7 @@ final class ProductionSettingsTest {
     project.write("chart/templates/map.yaml", CONFIG_MAP + "  " + expand(data));
     project.write("chart/values.yaml", expand(values).replace("true", "false"));
     project.write("chart/values-dev.yaml", expand(values));
-    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.findings(GATE, "--no-fail-on-unchecked")).isEmpty();
 
     project.write("chart/values-prod.yaml", expand(values));
     assertThat(project.findings(GATE)).containsExactly("chart/values-prod.yaml" + AUTO_COMMITS);
@@ -242,7 +243,7 @@ final class ProductionSettingsTest {
     assertThat(project.run(GATE).out()).contains("k8s/map.yaml:7:5");
 
     project.replace("k8s/rentals.yaml", "{name: tuning, mountPath: /config}", "");
-    assertThat(project.findings(GATE)).isEmpty();
+    assertThat(project.findings(GATE)).containsExactly("k8s/map.yaml" + NOT_CHECKED);
   }
 
   @Test

@@ -80,8 +80,8 @@ final class StaleBaselineTest {
     project.write(
         RENTALS + PROPERTIES, project.read(RENTALS + PROPERTIES) + Repositories.COMMITTED);
 
-    assertThat(project.run(GATE).exitCode()).isZero();
-    Call.Outcome outcome = project.run(GATE, FAIL_ON_STALE, "--format=json");
+    assertThat(project.run(GATE, "--no-fail-on-stale-baseline").exitCode()).isZero();
+    Call.Outcome outcome = project.run(GATE, "--format=json");
     assertThat(outcome.exitCode()).isOne();
     assertThat(outcome.out()).contains("\"staleBaselineEntries\": 2");
     project.run("baseline", "--prune", GATE);

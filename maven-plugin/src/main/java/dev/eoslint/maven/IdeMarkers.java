@@ -1,6 +1,5 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.reports.MavenConsoleLines;
 import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -11,6 +10,7 @@ import dev.eoslint.analyzer.source.WatchedPaths;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
 import dev.eoslint.reports.JarPlaces;
+import dev.eoslint.reports.MavenConsoleLines;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -178,7 +178,8 @@ final class BuildAnalysisTest {
   private GoalOutput.Failure verdictOf(String module, FailingLevel failOn) {
     return new GoalOutput.Failure(
         module,
-        new ModuleOptions(Optional.of(failOn), Optional.empty(), /* failOnIncomplete= */ Optional.of(false)),
+        new ModuleOptions(
+            Optional.of(failOn), Optional.empty(), /* failOnIncomplete= */ Optional.of(false)),
         root,
         root.resolve("eoslint.sarif"),
         ModuleLog.PREFIX,

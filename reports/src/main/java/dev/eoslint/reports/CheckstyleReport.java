@@ -21,7 +21,7 @@ final class CheckstyleReport implements Report {
     for (Finding finding : result.findings()) {
       XmlElement file =
           files.computeIfAbsent(
-              paths.absolute(finding.site()),
+              paths.absolute(JarPlaces.inProject(finding.site(), result.sources())),
               path -> root.addChild("file").attribute("name", path));
       file.addChild("error")
           .attribute("line", finding.site().startLine())

@@ -19,7 +19,7 @@ final class GitLabReport implements Report {
         json -> {
           json.writeStartArray();
           for (Finding finding : result.inReadingOrder()) {
-            String path = paths.inRepository(finding.site());
+            String path = paths.inRepository(JarPlaces.inProject(finding.site(), result.sources()));
             // GitLab merges the reports of a pipeline, in which sibling projects can share
             // fingerprints.
             writeIssue(json, finding, path, Fingerprints.hash(path + fingerprints.get(finding)));

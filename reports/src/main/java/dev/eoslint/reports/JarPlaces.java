@@ -3,8 +3,10 @@ package dev.eoslint.reports;
 import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.RelatedSite;
+import dev.eoslint.analyzer.source.SourceTree;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The places that are no files of the project: {@code module/name.jar!/entry}, and {@code
@@ -27,6 +29,20 @@ public final class JarPlaces {
     return contains(site)
         ? Optional.of(Folders.beforeName(path.substring(0, inJar)))
         : Optional.empty();
+  }
+
+  /**
+   * Returns a place that is a file of the project. For a jar, that is the build file of its module,
+   * for the formats that have nothing but files.
+   */
+  static Site inProject(Site site, SourceTree sources) {
+    return folderOf(site).stream()
+        .flatMap(
+            folder -> Stream.of("pom.xml", "build.gradle", "build.gradle.kts").map(folder::concat))
+        .filter(file -> sources.file(file).isPresent())
+        .findFirst()
+        .map(Site::startOf)
+        .orElse(site);
   }
 
   /** Returns the label of a place with its position, for a format that has only links. */

@@ -100,7 +100,8 @@ final class SonarReport implements Report {
               .filter(place -> JarPlaces.contains(place.site()))
               .map(place -> " See: " + JarPlaces.inWords(place) + ".")
               .collect(Collectors.joining());
-      writeLocation(finding.site(), Wording.of(finding) + inJars);
+      writeLocation(
+          JarPlaces.inProject(finding.site(), result.sources()), Wording.of(finding) + inJars);
       json.writeArrayFieldStart("secondaryLocations");
       for (RelatedSite place : finding.related()) {
         if (!JarPlaces.contains(place.site())) {

@@ -6,12 +6,14 @@ import dev.eoslint.analyzer.config.ConfigurationFiles;
 import dev.eoslint.analyzer.config.EmbeddedFile;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import dev.eoslint.analyzer.knowledge.names.Words;
+import dev.eoslint.analyzer.model.ApplicationModule;
 import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.model.Value;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +53,7 @@ record FeedingNames(KafkaApplication application, ConfigurationFiles files) {
         application.producers().stream()
             .flatMap(producer ->
                 producer.identities().stream()
-                    .flatMap(id -> decidingNames(id.value()))
+                    .flatMap(id -> decidingNames(id, producer.module()))
                     .map(name ->
                         new FeedingName(MainSetting.TRANSACTIONAL_ID, name, producer.module())));
     return Stream.concat(ofConsumers, ofIds)
@@ -64,12 +66,19 @@ record FeedingNames(KafkaApplication application, ConfigurationFiles files) {
   }
 
   /**
-   * Returns the names that can take the unique part from an id, or make a blank one an id. Any
-   * other id has a finding or a row of its own, whatever its variables are.
+   * Returns the names that can take the unique part from an id, make a blank one an id, or make one
+   * from outside a constant. Any other id has a finding of its own, whatever its variables are.
    */
-  private Stream<String> decidingNames(Value id) {
+  private Stream<String> decidingNames(TransactionalIdentity identity, ApplicationModule module) {
+    Value id = identity.value();
     if (!Provenance.differs(id)) {
-      return id.textByDefault().filter(String::isBlank).stream().flatMap(blank -> namesOn(id));
+      boolean open =
+          id.textByDefault()
+              .map(String::isBlank)
+              .orElseGet(() ->
+                  !id.variables().isEmpty()
+                      && !Provenance.isSameInEveryInstance(identity, module, application));
+      return open ? namesOn(id) : Stream.empty();
     }
     List<Value> parts = id instanceof Value.Composite composite ? composite.parts() : List.of(id);
     List<ConfigEntry> entries = entriesOn(id).toList();

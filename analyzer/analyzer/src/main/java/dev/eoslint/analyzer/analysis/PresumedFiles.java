@@ -5,10 +5,12 @@ import dev.eoslint.analyzer.config.AttachedFile.Loading;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.VariableReads;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
+import dev.eoslint.analyzer.config.spring.SpringProperties;
 import dev.eoslint.analyzer.infra.deployment.Deployments;
 import dev.eoslint.analyzer.infra.deployment.Environment;
 import dev.eoslint.analyzer.infra.deployment.PackagedSettings;
 import dev.eoslint.analyzer.model.ApplicationModule;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Site;
@@ -46,7 +48,23 @@ record PresumedFiles(Workspace workspace, Deployments deployments, KafkaApplicat
         .filter(file -> file.loading() == Loading.PRESUMED && SpringEnvironment.reads(file.name()))
         .flatMap(file -> file.content().entries())
         .filter(entry -> settingsMadeFrom(entry.site(), module).findAny().isPresent())
-        .filter(entry -> !proven.get().views().stream().allMatch(view -> view.has(entry)));
+        .filter(entry ->
+            !proven.get().views().stream()
+                .allMatch(view -> view.has(entry) || restatesDefault(entry, view, module)));
+  }
+
+  /** Returns whether an entry turns auto-commit off, as Spring's containers do without it. */
+  private boolean restatesDefault(
+      ConfigEntry entry, SpringProperties without, ApplicationModule module) {
+    return settingsMadeFrom(entry.site(), module).allMatch(MainSetting.AUTO_COMMIT::equals)
+        && OutsideValue.isSafe(MainSetting.AUTO_COMMIT, entry.value())
+        && without.all().stream()
+            .flatMap(each -> MainSetting.namedIn(each.key()))
+            .noneMatch(MainSetting.AUTO_COMMIT::equals)
+        && MainSetting.namedIn(entry.key()).anyMatch(MainSetting.AUTO_COMMIT::equals)
+        && application.flows().stream()
+            .filter(flow -> flow.module().equals(module) && flow.consumer().isPresent())
+            .allMatch(flow -> flow.origin().kind() == Flow.Kind.LISTENER);
   }
 
   private SpringEnvironment withoutPresumption(ApplicationModule module, Environment environment) {

@@ -395,7 +395,9 @@ final class UntiedConfiguration {
             ? application.producers().stream()
                 .filter(each -> meant.contains(each.module()))
                 .flatMap(each -> each.identities().stream())
-                .map(id -> Provenance.differs(id.value()))
+                .map(id ->
+                    Provenance.differs(id.value())
+                        || (value.name().isPresent() && id.value().textByDefault().isEmpty()))
                 .toList()
             : consumersOf(meant)
                 .flatMap(consumer ->
@@ -414,14 +416,25 @@ final class UntiedConfiguration {
     return application.consumers().stream().filter(each -> modules.contains(each.module()));
   }
 
-  /** Returns whether a file that the user has named gives the clients the same value. */
+  /**
+   * Returns whether a file that the user has named gives the clients the same value, or replaces
+   * that of another such file.
+   */
   private boolean isRestated(OutsideValue value, Set<ApplicationModule> meant) {
+    Site site = value.assignment().site();
+    boolean named =
+        deployments.stated().stream()
+            .flatMap(file -> file.attached().stream())
+            .flatMap(file -> file.content().entries())
+            .map(ConfigEntry::keySite)
+            .anyMatch(key -> key.file().equals(site.file()) && key.startLine() == site.startLine());
     return deployments.stated().stream()
         .filter(file ->
             reachesClient(file.entry().file()) && meant.stream().anyMatch(file.entry()::covers))
         .flatMap(StatedFile::assignments)
         .flatMap(values::of)
-        .anyMatch(value::isRestatedBy);
+        .anyMatch(
+            other -> value.isRestatedBy(other) || (named && other.setting() == value.setting()));
   }
 
   /** Returns the line of a variable's value, which in a list is the one after its name. */

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsFile;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.RuntimeFacts;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.ActionScope;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -215,7 +217,15 @@ public final class Checker {
       CurrentFindings keys = keysOf(result);
       BaselineMatch match = match(entries, keys, result);
       ActionScope scope = request.settings().actionScope();
-      Predicate<Finding> toAdd = shownIn(result).and(finding -> accept && scope.includes(finding));
+      // An entry for a file that was not read would accept whatever is put into it.
+      Set<String> unread =
+          result.failures().stream().map(fault -> fault.site().file()).collect(Collectors.toSet());
+      Predicate<Finding> toAdd =
+          shownIn(result)
+              .and(finding -> accept && scope.includes(finding))
+              .and(finding ->
+                  !(finding.rule().equals(MainCheckAccount.RULE)
+                      && unread.contains(finding.site().file())));
       List<FindingKey> added = match.newEntries(toAdd);
       List<FindingKey> kept = match.remainingEntries(accept ? toAdd : shownIn(result), toAdd);
       List<FindingKey> updated = Stream.concat(kept.stream(), added.stream()).toList();

@@ -36,7 +36,7 @@ final class LintSettingsTest {
     LintSettings settings =
         LintSettings.defaults().withOnlyRules(List.of("first-rule"), catalogue());
 
-    assertThat(active(settings)).containsExactly("first-rule");
+    assertThat(active(settings)).containsExactly("first-rule", "not-checked");
   }
 
   @Test
@@ -47,7 +47,7 @@ final class LintSettingsTest {
             .withRule("second-rule", RuleSetting.OFF)
             .withOnlyRules(List.of("first-rule", "second-rule"), catalogue());
 
-    assertThat(active(settings)).containsExactly("first-rule", "second-rule");
+    assertThat(active(settings)).containsExactly("first-rule", "not-checked", "second-rule");
     assertThat(settings.rules()).containsEntry("first-rule", RuleSetting.of(Severity.INFO));
   }
 

@@ -192,6 +192,7 @@ final class LinterTest {
     assertThat(result.rules())
         .extracting(RuleDescription::name)
         .containsExactly(
+            "not-checked",
             "second-rule",
             "suppression-without-reason",
             "unknown-rule-in-suppression",

@@ -189,7 +189,7 @@ final class SettingsFileTest {
     assertComplaint(
         "profile: strict\n",
         "eoslint.yml:1:1: There is no setting 'profile'. Allowed: activeProfiles, configuration, docsUrl, effects,"
-            + " exclude, failOn, failOnGaps, failOnStaleBaseline, failOnUnchecked, guarantees, includeTests, instances, kafkaVersion,"
+            + " exclude, failOn, failOnGaps, failOnIncomplete, failOnStaleBaseline, failOnUnchecked, guarantees, includeTests, instances, kafkaVersion,"
             + " minimumConfidence, minimumSeverity, overrides, peers, readLibraries, rules, strict, transactionalTopics.");
   }
 
