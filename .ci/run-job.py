@@ -1,6 +1,6 @@
-"""Runs the script of our GitHub action or GitLab job in the current folder, in place of a runner.
+"""Runs the script of our GitHub action, GitLab job or pre-commit hook in the current folder, in place of a runner.
 
-Usage: run-job.py github|gitlab FILE [INPUT=VALUE...]
+Usage: run-job.py github|gitlab|hook FILE [INPUT=VALUE...]
 """
 
 import os
@@ -27,8 +27,13 @@ def gitlab(file, given):
     return "\n".join(job["script"]), job["variables"] | given
 
 
+def hook(file, given):
+    (installed,) = (each for each in yaml.safe_load(file.read_text()) if each["language"] == "system")
+    return installed["entry"], given
+
+
 def main(server, file, *assignments):
-    read = {"github": github, "gitlab": gitlab}[server]
+    read = {"github": github, "gitlab": gitlab, "hook": hook}[server]
     script, variables = read(Path(file), dict(each.split("=", 1) for each in assignments))
     os.execvpe("bash", ["bash", "-eo", "pipefail", "-c", script], os.environ | variables)
 

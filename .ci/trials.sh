@@ -8,7 +8,7 @@ readonly installed=$scratch/eoslint
 readonly downloads=$scratch/downloads
 readonly maven_versions=(3.9.16 3.10.3 4.0.0-rc-4)
 readonly finding=auto-commit-in-transactional-loop
-readonly compile_first="Run 'mvn compile' or 'gradle classes' first"
+readonly compile_first="Run 'mvn compile' or 'gradle classes' first" uncompiled='Kotlin is not checked without its compiled classes'
 # Sources whose only warning needs strict mode.
 readonly lowered=$home/maven-plugin/src/it/strict/src
 # Every Java process here is too short for the optimizing compiler to pay off. Several hundred of them load the
@@ -38,13 +38,18 @@ enter_sample() {
   commit 'Add the application'
 }
 
+# readme_plugin VERSION: prints the name of a file with the README's snippet.
+readme_plugin() {
+  sed -n "/^<plugin>/,/^<\/plugin>/{s|<version>[^<]*|<version>$1|;p}" "$home/README.md" >"$scratch/plugin.xml"
+  echo "$scratch/plugin.xml"
+}
+
 # enter_tutorial VERSION REPOSITORY: changes to the tutorial's service, with the README's plugin from this folder.
 enter_tutorial() {
   cd "$(mktemp -d "$scratch/billing XXXXXX")"
   cp -R "$home/test-fixtures/tutorial/." .
-  sed -n "/^<plugin>/,/^<\/plugin>/{s|<version>[^<]*|<version>$1|;p}" "$home/README.md" >"$scratch/plugin.xml"
   local team="<id>team</id><url>file://$2</url>"
-  sed -i -e "/<plugins>/r $scratch/plugin.xml" \
+  sed -i -e "/<plugins>/r $(readme_plugin "$1")" \
     -e "s|</project>|<repositories><repository>$team</repository></repositories>&|" \
     -e "s|</project>|<pluginRepositories><pluginRepository>$team</pluginRepository></pluginRepositories>&|" pom.xml
 }

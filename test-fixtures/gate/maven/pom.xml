@@ -10,6 +10,7 @@
     <module>timetable</module>
   </modules>
   <properties>
+    <eoslint.minimumSeverity>warning</eoslint.minimumSeverity>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

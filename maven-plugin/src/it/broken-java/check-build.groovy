@@ -8,10 +8,9 @@ assert log =~ warning
 assert log.readLines().count { it.startsWith('[WARNING] ') && it.contains(basedir.name) } == 1
 assert log.contains('BUILD SUCCESS')
 
-def strict = new File(basedir, 'strict.log').text
-assert strict =~ warning
-assert strict.contains('The analysis is incomplete')
-assert strict.contains('MojoExecutionException')
+def byDefault = new File(basedir, 'default.log').text
+assert byDefault =~ /(?m)^\[ERROR] \Q${source}\E:\[8,\d+] .*syntax error.*$/
+assert byDefault.contains('The analysis is incomplete')
 
 def sarif = new JsonSlurper().parse(new File(basedir, 'target/eoslint/eoslint.sarif'))
 assert !sarif.runs[0].invocations[0].executionSuccessful

@@ -3,8 +3,8 @@ import groovy.json.JsonSlurper
 def root = basedir.toPath().toRealPath()
 def reader = "transactional-topic-read-uncommitted: "
 def writer = "hardcoded-transactional-id: "
-def readerLine = /(?m)^\[WARNING] \Q${root.resolve('occupancy/src/main/java/com/stayinn/occupancy/OccupancyBoard.java')}\E:\[27,\d+] ${reader}/
-def writerLine = /(?m)^\[WARNING] \Q${root.resolve('reservation/src/main/java/com/stayinn/reservation/ReservationTransactions.java')}\E:\[22,\d+] ${writer}/
+def readerLine = /(?m)^\[ERROR] \Q${root.resolve('occupancy/src/main/java/com/stayinn/occupancy/OccupancyBoard.java')}\E:\[27,\d+] warning: ${reader}/
+def writerLine = /(?m)^\[ERROR] \Q${root.resolve('reservation/src/main/java/com/stayinn/reservation/ReservationTransactions.java')}\E:\[22,\d+] warning: ${writer}/
 
 def log = { new File(basedir, it).text }
 def rules = { new JsonSlurper().parse(new File(basedir, it)).with { assert runs.size() == 1; runs[0].results*.ruleId } }
@@ -46,5 +46,7 @@ assert named =~ readerLine
 assert named =~ writerLine
 
 def quiet = log('quiet.log')
+assert quiet =~ readerLine
+assert quiet =~ writerLine
 assert quiet.count('OccupancyBoard.java:27: warning: ') == 1
 assert quiet.count('ReservationTransactions.java:22: warning: ') == 1

@@ -2,6 +2,7 @@ package dev.eoslint.lsp;
 
 import dev.eoslint.analyzer.baseline.BaselineFile;
 import dev.eoslint.analyzer.knowledge.names.Folders;
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Counterexample;
@@ -154,10 +155,16 @@ final class Diagnostics {
 
   List<Marker> ofStaleEntries() {
     List<Marker> markers = new ArrayList<>();
-    for (Notice entry : analysis.result().known().staleEntries()) {
+    List<Notice> failing = analysis.result().failingEntries();
+    for (Notice entry :
+        Stream.concat(analysis.result().known().staleEntries().stream(), failing.stream())
+            .distinct()
+            .toList()) {
       int line = entry.site().startLine() - 1;
       Range range = new Range(new Position(line, 0), new Position(line + 1, 0));
-      Diagnostic stale = diagnostic(range, DiagnosticSeverity.Hint, STALE_ENTRY, entry.message());
+      DiagnosticSeverity severity =
+          failing.contains(entry) ? DiagnosticSeverity.Warning : DiagnosticSeverity.Hint;
+      Diagnostic stale = diagnostic(range, severity, STALE_ENTRY, entry.message());
       stale.setTags(List.of(DiagnosticTag.Unnecessary));
       markers.add(at(entry.site(), stale));
     }
@@ -257,7 +264,7 @@ final class Diagnostics {
                 file,
                 gap(
                     current.follower().apply(Positions.range(error.site())),
-                    failingSeverity(),
+                    warningIf(analysis.settings().gate().failOnIncomplete().orElse(true)),
                     "The file cannot be parsed.",
                     "The findings are those of its last version that could.")));
   }
@@ -269,15 +276,17 @@ final class Diagnostics {
   /** A verdict can have dozens of gaps, and editors keep hints out of their list of problems. */
   private DiagnosticSeverity severityOf(CoverageGap gap) {
     if (!gap.kind().isAdvisory()) {
-      return failingSeverity();
+      Gate gate = analysis.settings().gate();
+      return warningIf(
+          gate.fails(gap)
+              || gate.failingFaults(analysis.result()).stream()
+                  .anyMatch(fault -> fault.site().equals(gap.site())));
     }
     return gap.pipelines().isEmpty() ? DiagnosticSeverity.Information : DiagnosticSeverity.Hint;
   }
 
-  private DiagnosticSeverity failingSeverity() {
-    return analysis.settings().gate().failOnGaps()
-        ? DiagnosticSeverity.Warning
-        : DiagnosticSeverity.Information;
+  private static DiagnosticSeverity warningIf(boolean failsBuild) {
+    return failsBuild ? DiagnosticSeverity.Warning : DiagnosticSeverity.Information;
   }
 
   /** A gap can span a whole class, which is not worth a page of squiggles. */
