@@ -58,7 +58,7 @@ final class MapCommandTest {
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.out())
         .containsPattern("exactly-once\\* +Pricing.on +orders +priced +transaction")
-        .endsWith("1 pipeline: 1 exactly-once.\n");
+        .endsWith("1 pipeline: 1 exactly-once (unless a record is dropped).\n");
     assertThat(outcome.err()).isEmpty();
   }
 
