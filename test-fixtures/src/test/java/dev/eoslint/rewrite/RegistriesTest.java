@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -50,6 +51,16 @@ final class RegistriesTest {
         .filter(project -> Sample.CURRENT.takesOneIn(SAMPLE, Repository.nameOf(project)))
         .map(project ->
             DynamicTest.dynamicTest(Repository.nameOf(project), () -> compare(project, scratch)));
+  }
+
+  /** Behind the registry, the search cannot tell that the first call has the id of the second. */
+  @Test
+  void aGuessBeforeAnInboxCallWithTheSameIdDefeatsNoCheck(@TempDir Path scratch)
+      throws IOException {
+    compare(
+        Repository.ruleFixtures()
+            .resolve("duplicate-check-skips-work/fires/inbox-calls-with-one-id"),
+        scratch);
   }
 
   private static void compare(Path project, Path scratch) throws IOException {

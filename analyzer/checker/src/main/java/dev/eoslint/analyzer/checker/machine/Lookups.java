@@ -212,7 +212,10 @@ final class Lookups {
             ? machine.recalledValues.recall(check, call, cell.get().given(), answer)
             : Optional.empty();
     return recalled
-        .or(() -> cell.flatMap(Cell::constant).filter(any -> !check.byState()))
+        .or(() ->
+            cell.flatMap(Cell::constant)
+                .filter(any -> !check.byState())
+                .map(constant -> machine.recalledValues.resultWith(constant, call, answer)))
         .orElse(answer.with(Data.STALE));
   }
 

@@ -13,12 +13,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Follows a value from the parameter of an SQL statement into its column, and back out of a query
  * by the same key. So a retry that reads a stored outcome takes the branches of its first run.
  */
 final class RecalledValues {
+  /** The queries of JPA, JdbcTemplate and JdbcClient whose result holds the values of a column. */
+  private static final Set<String> RETURN_ROWS =
+      Set.of("getResultList", "getResultStream", "queryForList", "query");
+
   private final Machine machine;
 
   /** The parameters of each query of JPA or JdbcClient, which a chain of calls has bound. */
@@ -101,12 +106,21 @@ final class RecalledValues {
         value instanceof Data data && !data.is(Data.ANSWER | Data.PERHAPS)
             ? data.with(Data.FILLED)
             : value;
-    if (check.selection().demandsRow()) {
-      return Optional.of(stored);
-    }
+    return Optional.of(check.selection().demandsRow() ? stored : rowsWith(stored, answer));
+  }
+
+  /**
+   * Returns the result of a call that reads a column with this constant. If the constant stood for
+   * a list of rows, a test such as {@code isEmpty()} would no longer know that one was found.
+   */
+  Val resultWith(Val constant, LibraryCall call, Data answer) {
+    return RETURN_ROWS.contains(call.method()) ? rowsWith(constant, answer) : constant;
+  }
+
+  private Data rowsWith(Val value, Data answer) {
     Data result = answer.with(Data.STALE);
-    results.put(result, stored);
-    return Optional.of(result);
+    results.put(result, value);
+    return result;
   }
 
   /** Answers a call that takes the value out of such a result. */
