@@ -16,6 +16,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.SourceFile;
+import dev.eoslint.reports.AnsweredGaps;
 import dev.eoslint.reports.ListenerReview;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,8 +109,9 @@ final class Diagnostics {
       markers.add(of(new Marker.Review(analysis, review)));
       review.calls().forEach(call -> reviewed.add(call.site()));
     }
+    AnsweredGaps answered = new AnsweredGaps(result, analysis.settings().gate().failOnGaps());
     for (CoverageGap gap : result.coverage().gaps()) {
-      if (!gap.kind().isAdvisory() || !reviewed.contains(gap.site())) {
+      if (!answered.contains(gap) && !(gap.kind().isAdvisory() && reviewed.contains(gap.site()))) {
         markers.add(
             at(gap.site(), gap(rangeOf(gap.site()), severityOf(gap), gap.reason(), gap.remedy())));
       }

@@ -3,6 +3,7 @@ package dev.eoslint.lsp;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.RuleGroup;
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.rule.Severity;
 import java.nio.file.Path;
@@ -30,7 +31,11 @@ sealed interface Pass {
   static Optional<Partial> mainChecks(RuleCatalogue catalogue) {
     return catalogue
         .findGroup(RuleGroup.MAIN_CHECKS)
-        .map(group -> group.rules().stream().map(RuleDescription::name).collect(Collectors.toSet()))
+        .map(group ->
+            Stream.concat(
+                    group.rules().stream().map(RuleDescription::name),
+                    Stream.of(MainCheckAccount.RULE))
+                .collect(Collectors.toSet()))
         .map(rules -> new Partial(rules, Severity.WARNING, Optional.empty()));
   }
 

@@ -111,18 +111,19 @@ final class DiagnosticsTest extends EditorTestBase {
   @Test
   void showsACoverageGapAsInformationUnlessGapsFailTheBuild() {
     Path kotlin = project.relay().resolveSibling("Sender.kt");
+    editor.open(project.settings(), "failOnUnchecked: false");
     editor.open(kotlin, "import org.apache.kafka.clients.producer.KafkaProducer\nclass Sender");
     assertThat(editor.settled().codes(kotlin)).containsExactly("coverage-gap");
     assertThat(editor.client().diagnostics(kotlin).get(0).getSeverity())
         .isEqualTo(DiagnosticSeverity.Information);
 
-    editor.open(project.settings(), "failOnGaps: true");
+    editor.setText(project.settings(), "failOnUnchecked: false\nfailOnGaps: true");
     assertThat(editor.settled().diagnostics(kotlin).get(0).getSeverity())
         .isEqualTo(DiagnosticSeverity.Warning);
   }
 
   @Test
-  void showsAnUncheckedIdAsAFindingOnRequest() {
+  void showsAnIdFromOutsideOnceAndAsAnErrorOnRequest() {
     Path sender = project.relay().resolveSibling("Sender.java");
     editor.open(
         sender,
@@ -137,9 +138,13 @@ final class DiagnosticsTest extends EditorTestBase {
           }
         }
         """);
-    assertThat(editor.settled().codes(sender)).doesNotContain("not-checked");
+    assertThat(editor.settled().codes(sender)).containsExactly("not-checked");
+    assertThat(editor.client().diagnostics(sender).getFirst().getSeverity())
+        .isEqualTo(DiagnosticSeverity.Information);
     editor.open(project.settings(), "failOnUnchecked: true");
-    assertThat(editor.settled().codes(sender)).contains("not-checked");
+    assertThat(editor.settled().diagnostics(sender))
+        .extracting(Diagnostic::getSeverity)
+        .containsExactly(DiagnosticSeverity.Error);
   }
 
   @Test

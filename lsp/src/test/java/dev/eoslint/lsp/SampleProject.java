@@ -10,7 +10,7 @@ record SampleProject(Path root) {
   static final String AUTO_COMMIT = "auto-commit-in-transactional-loop";
   static final String CONSTANT_ID = "hardcoded-transactional-id";
 
-  static final String INSTANCE_ID = "\"relay-\" + System.getenv(\"POD_NAME\")";
+  static final String INSTANCE_ID = "\"relay-\" + System.getenv(\"HOSTNAME\")";
 
   static final String RELAY =
       """
@@ -29,7 +29,7 @@ record SampleProject(Path root) {
           Properties input = new Properties();
           input.load(Relay.class.getResourceAsStream("/consumer.properties"));
           Properties output = new Properties();
-          output.put("transactional.id", "relay-" + System.getenv("POD_NAME"));
+          output.put("transactional.id", "relay-" + System.getenv("HOSTNAME"));
           try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(input);
               KafkaProducer<String, String> producer = new KafkaProducer<>(output)) {
             producer.initTransactions();

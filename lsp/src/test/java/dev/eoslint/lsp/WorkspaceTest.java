@@ -103,7 +103,7 @@ final class WorkspaceTest {
       // The consumer's settings are in a file that is not there, so auto-commit and isolation are
       // open.
       assertThat(editor.settled().codes(loose))
-          .containsExactly(CONSTANT_ID, "coverage-gap", "coverage-gap");
+          .containsExactly("not-checked", CONSTANT_ID);
       assertThat(editor.client().diagnostics(loose).get(1).getSeverity())
           .isEqualTo(DiagnosticSeverity.Hint);
       assertThat(editor.client().publishedFor(neighbor)).isEmpty();

@@ -173,7 +173,7 @@ final class AnalyzerTest {
   @Test
   void seesABuildInAFolderThatItsSurroundingsIgnore() throws Exception {
     write(".gitignore", "generated-demo/\n");
-    write("generated-demo/pricing/pom.xml", "<project/>");
+    write("generated-demo/pricing/pom.xml", "<project><artifactId>pricing</artifactId></project>");
     write("generated-demo/pricing/src/main/java/Writer.java", WRITER);
 
     assertThat(rulesFound(analyze("generated-demo/pricing", Optional.empty())))
@@ -231,7 +231,7 @@ final class AnalyzerTest {
         .withMessageContaining("no file '../prod.env'");
 
     write("../prod.env", "TX_ID=prices");
-    assertThat(rulesFound(analyze("pricing", Optional.empty()))).isEmpty();
+    assertThat(rulesFound(analyze("pricing", Optional.empty()))).containsExactly("not-checked");
     assertThat(rulesFound(analyzer("pricing").analyze(options, Progress.NONE)))
         .containsExactly("hardcoded-transactional-id");
   }

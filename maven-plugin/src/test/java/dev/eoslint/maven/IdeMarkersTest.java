@@ -57,7 +57,7 @@ final class IdeMarkersTest {
 
   @Test
   void marksFindingsWithTheirSeverityAndGapsAsWarnings() throws Exception {
-    write(".eoslint.yml", "rules:\n  hardcoded-transactional-id: error\n");
+    write(".eoslint.yml", "rules:\n  hardcoded-transactional-id: error\nfailOnUnchecked: false\n");
     write("pricing/src/main/java/A.kt", "import org.apache.kafka.clients.producer.KafkaProducer");
     build("pricing");
 

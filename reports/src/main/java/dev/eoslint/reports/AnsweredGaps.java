@@ -15,12 +15,13 @@ import java.util.Set;
  * Tells the gaps that need no entry of their own, because their place has a {@code not-checked}
  * finding or was accepted. A gap that fails the run always needs one.
  */
-final class AnsweredGaps {
+public final class AnsweredGaps {
   private final Set<Site> answered = new HashSet<>();
   private final Set<Site> incomplete = new HashSet<>();
   private final boolean failOnGaps;
 
-  AnsweredGaps(LintResult result, boolean failOnGaps) {
+  /** Takes whether each gap that is not advisory needs an entry. */
+  public AnsweredGaps(LintResult result, boolean failOnGaps) {
     this.failOnGaps = failOnGaps;
     MainCheckAccount account = result.coverage().mainChecks();
     for (CheckedItem item : account.items()) {
@@ -36,7 +37,8 @@ final class AnsweredGaps {
     result.failures().stream().map(Notice::site).forEach(incomplete::add);
   }
 
-  boolean contains(CoverageGap gap) {
+  /** Returns whether a gap needs no entry. */
+  public boolean contains(CoverageGap gap) {
     boolean fails = !gap.kind().isAdvisory() && (failOnGaps || incomplete.contains(gap.site()));
     return !fails && answered.contains(Scopes.start(gap.site()));
   }
