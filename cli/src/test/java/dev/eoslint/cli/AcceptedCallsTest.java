@@ -140,6 +140,24 @@ final class AcceptedCallsTest {
         .containsExactly(CODE + " external-effect-in-transaction");
   }
 
+  @Test
+  void markCoversTheStatementInAMapperFile() throws IOException {
+    String mapper = "src/main/resources/Berths.xml";
+    project.write(
+        mapper,
+        "<mapper namespace='Berths'><update id='moor'>call set_berth(#{id})</update></mapper>");
+    project.write(
+        "src/main/java/Berths.java",
+        "@org.apache.ibatis.annotations.Mapper interface Berths { void moor(String id); }");
+    project.replace(CODE, "JdbcTemplate jdbc", "JdbcTemplate jdbc, Berths berths");
+    project.replace(CODE, COUNT, "berths.moor(booking);");
+    project.run("baseline");
+    assertThat(project.findings()).isEmpty();
+
+    project.replace(mapper, "set_berth", "set_fuel");
+    assertThat(project.findings()).containsExactly(CODE + " not-checked");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -7,6 +7,8 @@ import dev.eoslint.analyzer.dialect.connect.ConnectDialect;
 import dev.eoslint.analyzer.dialect.delivery.DeliveryDialect;
 import dev.eoslint.analyzer.dialect.effect.EffectDialect;
 import dev.eoslint.analyzer.dialect.effect.catalogue.Catalogue;
+import dev.eoslint.analyzer.dialect.effect.mapper.MappedStatement;
+import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
 import dev.eoslint.analyzer.dialect.evident.EvidentDialect;
 import dev.eoslint.analyzer.dialect.flink.FlinkDialect;
 import dev.eoslint.analyzer.dialect.handler.HandlerDialect;
@@ -33,7 +35,9 @@ import dev.eoslint.analyzer.environment.JarClasses;
 import dev.eoslint.analyzer.pipeline.FlowDialect;
 import dev.eoslint.analyzer.pipeline.suspect.ChainLosses;
 import dev.eoslint.analyzer.symbols.JavaProject;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The frameworks and libraries that eoslint understands. */
@@ -75,6 +79,16 @@ final class Dialects {
   /** Returns the parts that a framework configures separately; none for an ordinary module. */
   static List<ModulePart> partsOf(JavaProject project, Supplier<ModuleContext> module) {
     return SeparateContexts.partsOf(project, module);
+  }
+
+  /** Returns the statements that the mapper files of a project give each method. */
+  static Function<MethodSymbol, List<String>> mappedStatements(JavaProject project) {
+    MapperFiles files = new MapperFiles(project);
+    return method ->
+        files
+            .statement(method.owner().qualifiedName(), method.declaration().name())
+            .map(MappedStatement::texts)
+            .orElse(List.of());
   }
 
   /** Returns which classes in the jars of a module its framework registers. */

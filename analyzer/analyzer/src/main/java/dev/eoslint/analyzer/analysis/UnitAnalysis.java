@@ -295,7 +295,8 @@ final class UnitAnalysis {
         .filter(client -> client.programs().isEmpty())
         .forEach(client -> client.belongsToPrograms(programs));
 
-    CallSurvey.of(facts, project, configurations).forEach(facts::see);
+    CallSurvey.of(facts, project, configurations, Dialects.mappedStatements(project))
+        .forEach(facts::see);
     claimed.addAll(configurations.loadedByCode());
     interpreter.exhaustedRoots().forEach(method -> facts.addGap(exhausted(method)));
     return new UnitFacts(

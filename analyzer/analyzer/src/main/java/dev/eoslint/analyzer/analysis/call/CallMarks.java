@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.analysis.call;
 
-import dev.eoslint.analyzer.dialect.effect.mapper.MapperFiles;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.TreeParts;
@@ -9,7 +8,6 @@ import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.model.CallUse;
 import dev.eoslint.analyzer.source.SecretNames;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
-import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,11 +43,11 @@ final class CallMarks {
   record Marks(String mark, String target) {}
 
   private final KnownTexts texts;
-  private final MapperFiles mappers;
+  private final Function<MethodSymbol, List<String>> mapped;
 
-  CallMarks(JavaProject project, KnownTexts texts) {
+  CallMarks(KnownTexts texts, Function<MethodSymbol, List<String>> mapped) {
     this.texts = texts;
-    this.mappers = new MapperFiles(project);
+    this.mapped = mapped;
   }
 
   Marks of(Bound call, int loops) {
@@ -199,10 +198,8 @@ final class CallMarks {
   }
 
   private String statementOf(MethodSymbol method) {
-    return mappers
-        .statement(method.owner().qualifiedName(), method.declaration().name())
-        .map(statement -> KnownTexts.listed(statement.texts().stream()))
-        .orElseGet(() -> textOf(method.declaration().annotations(), method.owner()));
+    String text = KnownTexts.listed(mapped.apply(method).stream());
+    return text.isEmpty() ? textOf(method.declaration().annotations(), method.owner()) : text;
   }
 
   /** Returns the names and strings of the annotations that have any and describe a call. */

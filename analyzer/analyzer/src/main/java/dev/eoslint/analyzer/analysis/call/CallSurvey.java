@@ -41,17 +41,26 @@ public final class CallSurvey {
   private final MethodSteps steps;
   private final CallMarks marks;
 
-  private CallSurvey(JavaProject project, Configurations configurations, Set<Site> places) {
+  private CallSurvey(Set<Site> places, MethodSteps steps, CallMarks marks) {
     this.places = places;
-    this.steps = new MethodSteps(project);
-    this.marks = new CallMarks(project, new KnownTexts(new SettingTexts(configurations), steps));
+    this.steps = steps;
+    this.marks = marks;
   }
 
-  /** Returns the uses of the calls that the facts name. */
+  /**
+   * Returns the uses of the calls that the facts name.
+   *
+   * @param mapped gives the statements that files declare for a method
+   */
   public static List<CallUse> of(
-      FactCollector facts, JavaProject project, Configurations configurations) {
+      FactCollector facts,
+      JavaProject project,
+      Configurations configurations,
+      Function<MethodSymbol, List<String>> mapped) {
     Set<Site> places = placesIn(facts);
-    CallSurvey survey = new CallSurvey(project, configurations, places);
+    MethodSteps steps = new MethodSteps(project);
+    KnownTexts texts = new KnownTexts(new SettingTexts(configurations), steps);
+    CallSurvey survey = new CallSurvey(places, steps, new CallMarks(texts, mapped));
     List<CallUse> uses = new ArrayList<>();
     for (FlowFact flow : facts.flows().all()) {
       if (places.stream().anyMatch(place -> isReached(place, flow))) {

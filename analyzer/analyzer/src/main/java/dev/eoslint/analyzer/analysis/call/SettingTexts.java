@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.AnnotationMembers;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.knowledge.names.BeanProperties;
 import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.Value;
@@ -92,7 +93,7 @@ record SettingTexts(Configurations configurations) {
     }
     Optional<String> part =
         call.arguments().isEmpty()
-            ? Optional.of(Words.dividedBy('-', propertyOf(call.name())))
+            ? Optional.of(Words.dividedBy('-', BeanProperties.readBy(call.name())))
             : argument.filter(_ -> call.name().equals("get"));
     return part.flatMap(
         name -> code.receiver().flatMap(it -> keyOf(it, depth + 1)).map(key -> key + "." + name));
@@ -101,10 +102,6 @@ record SettingTexts(Configurations configurations) {
   private static Optional<String> keyOf(TypeSymbol.FieldSymbol field) {
     return prefixOf(field.owner())
         .map(prefix -> prefix + "." + Words.dividedBy('-', field.declaration().name()));
-  }
-
-  private static String propertyOf(String accessor) {
-    return accessor.matches("get\\p{Lu}.*") ? Words.decapitalized(accessor.substring(3)) : accessor;
   }
 
   private static Optional<String> prefixOf(TypeSymbol type) {
