@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.fixer.FixOutcome;
 import dev.eoslint.analyzer.fixer.Fixer;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.source.Notice;
@@ -87,9 +86,7 @@ final class FixCommand implements Command {
     }
     new RunDetails(arguments, surroundings).ofVersions(outcome.remaining());
     ExitCode exitCode =
-        writes
-            ? reportRemaining(outcome.remaining(), request.settings(), start, arguments)
-            : printDiff(outcome);
+        writes ? reportRemaining(outcome.remaining(), start, arguments) : printDiff(outcome);
     FixLines lines = new FixLines(outcome, writes, surroundings.workingFolder());
     for (String line : Stream.concat(lines.fixed().stream(), lines.notFixed().stream()).toList()) {
       tell(line);
@@ -102,8 +99,7 @@ final class FixCommand implements Command {
     return outcome.failures().isEmpty() && !faulty ? exitCode : ExitCode.FAULT;
   }
 
-  private ExitCode reportRemaining(
-      LintResult result, LintSettings settings, long start, Arguments arguments)
+  private ExitCode reportRemaining(LintResult result, long start, Arguments arguments)
       throws IOException {
     new ReportWriter(
             surroundings,
