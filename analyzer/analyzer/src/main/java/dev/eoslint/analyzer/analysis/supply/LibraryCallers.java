@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.analysis.supply;
 
 import dev.eoslint.analyzer.analysis.ReadApplication;
+import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.frontend.java.JavaFrontend;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Folders;
@@ -10,8 +11,10 @@ import dev.eoslint.analyzer.project.Modules;
 import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceTree;
+import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
+import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,6 +44,9 @@ public final class LibraryCallers {
   private static final Pattern PUBLISHING =
       Pattern.compile("maven-gpg-plugin|central-publishing|nexus-staging|\\bsigning *\\{");
 
+  private static final Set<String> GUARANTEE =
+      Set.of("processing.guarantee", "PROCESSING_GUARANTEE_CONFIG");
+
   /** The methods that take the value in question last. */
   private static final Pattern TAKING = Pattern.compile("put|putIfAbsent|set[A-Z].*|sendOffsets.*");
 
@@ -56,9 +62,28 @@ public final class LibraryCallers {
   /** Returns whether a place is in a library, and has a client or a setting that a caller gives. */
   public boolean supplySettingAt(Site place) {
     return codeAt(place)
-        .flatMap(LibraryCallers::settingOf)
-        .filter(SuppliedValues::include)
-        .isPresent();
+        .map(code ->
+            setsGuarantee(code) || settingOf(code).filter(SuppliedValues::include).isPresent())
+        .orElseGet(() -> supplyRecordsAt(place));
+  }
+
+  /** Returns whether a place is the head of a method that a caller hands its own records. */
+  private boolean supplyRecordsAt(Site place) {
+    return typesAt(place)
+        .flatMap(type -> type.declaredMethods(method -> method.nameSite().equals(place)))
+        .flatMap(method -> method.locals().stream())
+        .filter(local -> local.parameterOf().isPresent())
+        .filter(local -> local.declaration().type().simpleName().startsWith("ConsumerRecord"))
+        .anyMatch(SuppliedValues::include);
+  }
+
+  /** Returns whether it gives Kafka Streams a guarantee, which is a default for the caller. */
+  private static boolean setsGuarantee(TypedExpression code) {
+    return code.arguments()
+        .limit(1)
+        .flatMap(key ->
+            ConstantTexts.of(key.expression(), key.in()).or(key.expression()::lastName).stream())
+        .anyMatch(GUARANTEE::contains);
   }
 
   /** Returns whether a call is in a library, and runs what a caller of that supplies. */
@@ -66,16 +91,26 @@ public final class LibraryCallers {
     return codeAt(call)
         .filter(code ->
             code.receiver().filter(LibraryCallers::isCodeOfCaller).isPresent()
-                || guaranteeOf(code).filter(SuppliedValues::include).isPresent())
+                || guaranteeOf(code).filter(SuppliedValues::include).isPresent()
+                || (setsGuarantee(code) && !hasTopology(modules.owning(call.file()))))
         .isPresent();
   }
 
-  private Optional<TypedExpression> codeAt(Site place) {
-    return place.hasExtension(".java")
-        ? libraries
-            .computeIfAbsent(modules.owning(place.file()), this::libraryAround)
-            .flatMap(library -> codeAt(place, library))
-        : Optional.empty();
+  private boolean hasTopology(ApplicationModule module) {
+    return read.endpoints().stream()
+        .filter(each -> each.role() == Endpoint.Role.SOURCE)
+        .anyMatch(each -> modules.partsOf(modules.owning(each.site().file())).contains(module));
+  }
+
+  /** Returns the types of a place's file; none unless it is in a library. */
+  private Stream<TypeSymbol> typesAt(Site place) {
+    return Stream.of(place)
+        .filter(_ -> place.hasExtension(".java"))
+        .flatMap(_ ->
+            libraries.computeIfAbsent(modules.owning(place.file()), this::libraryAround).stream())
+        .flatMap(library ->
+            library.sources().file(place.file()).stream()
+                .flatMap(file -> library.typesIn(file).stream()));
   }
 
   /**
@@ -130,9 +165,8 @@ public final class LibraryCallers {
   }
 
   /** Returns the outermost expression in a place, which may also be just the start of a line. */
-  private static Optional<TypedExpression> codeAt(Site place, JavaProject library) {
-    return library.sources().file(place.file()).stream()
-        .flatMap(file -> library.typesIn(file).stream())
+  private Optional<TypedExpression> codeAt(Site place) {
+    return typesAt(place)
         .flatMap(type -> type.find(Expression.class).map(code -> new TypedExpression(code, type)))
         .filter(code ->
             place.endColumn() == 1
@@ -150,7 +184,14 @@ public final class LibraryCallers {
   /** Returns the part of an expression that holds the setting. */
   private static Optional<TypedExpression> settingOf(TypedExpression code) {
     String method = code.expression().methodName().orElse("");
-    if (TAKING.matcher(method).matches()) {
+    if (code.expression().isFunction()) {
+      // As in given.forEach(own::put).
+      return code.method().stream()
+          .flatMap(around -> around.partsOf(Expression.Call.class))
+          .filter(loop -> loop.expression().arguments().contains(code.expression()))
+          .flatMap(loop -> loop.receiver().stream())
+          .findFirst();
+    } else if (TAKING.matcher(method).matches()) {
       return code.arguments().reduce((_, later) -> later);
     } else if (method.equals("putAll") || method.equals("load")) {
       return code.arguments().findFirst();

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.TypeDeclaration;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.LocalSymbol;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -69,6 +70,11 @@ final class SuppliedValues {
     return new SuppliedValues().isSupplied(value);
   }
 
+  /** Returns whether they supply this parameter. */
+  static boolean include(VariableSymbol parameter) {
+    return new SuppliedValues().isSupplied(parameter);
+  }
+
   private boolean isSupplied(TypedExpression code) {
     if (++steps > MOST_STEPS) {
       return false;
@@ -106,8 +112,17 @@ final class SuppliedValues {
     if (!results.isEmpty()) {
       return areAllSupplied(results.stream());
     }
-    return code.receiver().filter(this::isSupplied).isPresent()
+    return (!code.ownCallees().isEmpty() && code.callees().all(SuppliedValues::isLeftToSubclass))
+        || code.receiver().filter(this::isSupplied).isPresent()
         || (PASSING.contains(call.name()) && code.arguments().anyMatch(this::isSupplied));
+  }
+
+  private static boolean isLeftToSubclass(MethodSymbol method) {
+    TypeSymbol owner = method.owner();
+    return method.declaration().modifiers().contains("abstract")
+        && isPublic(method)
+        && owner.project().subtypesOf(owner).findAny().isEmpty()
+        && owner.project().anonymousSubtypesOf(owner).findAny().isEmpty();
   }
 
   private static Stream<TypedExpression> resultsOf(MethodSymbol method) {
@@ -148,7 +163,9 @@ final class SuppliedValues {
     Stream<TypedExpression> values = StepBack.toValues(variable).stream();
     Optional<MethodSymbol> method =
         variable instanceof LocalSymbol local ? local.parameterOf() : Optional.empty();
-    if (method.isEmpty()) {
+    if (method.isEmpty() && isComponent(variable)) {
+      return isComponentSupplied(variable);
+    } else if (method.isEmpty()) {
       return variable.assignments().complete() && areAllSupplied(values);
     }
     List<TypedExpression> given =
@@ -157,6 +174,28 @@ final class SuppliedValues {
         && (isPublic(method.get())
             ? given.stream().allMatch(value -> value.expression().isNull() || isSupplied(value))
             : areAllSupplied(given.stream()));
+  }
+
+  private static boolean isComponent(VariableSymbol variable) {
+    return variable instanceof TypeSymbol.FieldSymbol
+        && variable.owner().declaration().kind() == TypeDeclaration.Kind.RECORD
+        && !variable.declaration().isStatic();
+  }
+
+  /** A record that has a constructor of its own may fill in a default there. */
+  private boolean isComponentSupplied(VariableSymbol component) {
+    TypeSymbol type = component.owner();
+    int index = type.declaration().fields().indexOf(component.declaration());
+    return type.declaration().modifiers().contains("public")
+        && type.declaredMethods(Method::isConstructor)
+            .allMatch(each -> each.declaration().isGenerated())
+        && type.project()
+            .typesMentioning(type.declaration().name())
+            .flatMap(user ->
+                user.find(Expression.Creation.class)
+                    .filter(made -> user.resolve(made.type()).is(type.qualifiedName()))
+                    .map(made -> new TypedExpression(made, user)))
+            .allMatch(made -> made.arguments().skip(index).limit(1).anyMatch(this::isSupplied));
   }
 
   private static Stream<TypedExpression> argumentsFor(LocalSymbol parameter, MethodSymbol method) {

@@ -55,7 +55,7 @@ public final class MainCheckSurvey {
                 new ConsumerItems(read.application(), read, main).ofOtherInfos(followed),
                 unfollowed.all(gaps))
             .flatMap(Function.identity())
-            .map(item -> unlessSupplied(item, libraries))
+            .map(item -> unlessSupplied(item, item.check() == MainCheck.EFFECTS, libraries))
             .sorted(
                 Comparator.comparing(CheckedItem::site)
                     .thenComparing(CheckedItem::check)
@@ -71,7 +71,7 @@ public final class MainCheckSurvey {
             found.stream(),
             new OwedRows(read, found, lost, causes)
                 .missing()
-                .map(item -> unlessSupplied(item, libraries)))
+                .map(item -> unlessSupplied(item, /* atCall= */ false, libraries)))
         .forEach(
             item -> worst.putIfAbsent(new MainFindings.Place(item.check(), item.site()), item));
     if (worst.values().stream().anyMatch(MainCheckSurvey::isQuestion)
@@ -98,13 +98,16 @@ public final class MainCheckSurvey {
     return item.outcome() == CheckedItem.Outcome.NOT_CHECKED;
   }
 
-  /** Sets a question aside that only the callers of a library can answer. */
-  private static CheckedItem unlessSupplied(CheckedItem item, LibraryCallers callers) {
+  /**
+   * Sets a question aside that only the callers of a library can answer.
+   *
+   * @param atCall whether its place is a call, and not a client or a setting
+   */
+  private static CheckedItem unlessSupplied(
+      CheckedItem item, boolean atCall, LibraryCallers callers) {
     boolean supplied =
         isQuestion(item)
-            && (item.check() == MainCheck.EFFECTS
-                ? callers.supplyCodeAt(item.site())
-                : callers.supplySettingAt(item.site()));
+            && (atCall ? callers.supplyCodeAt(item.site()) : callers.supplySettingAt(item.site()));
     return supplied
         ? new Items(item.check())
             .setAside(item.site(), item.reason() + " The callers of this library supply it.")

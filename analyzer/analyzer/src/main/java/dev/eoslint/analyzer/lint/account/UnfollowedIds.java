@@ -3,7 +3,6 @@ package dev.eoslint.analyzer.lint.account;
 import dev.eoslint.analyzer.analysis.ReadApplication;
 import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.ApplicationModule;
-import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.ConstantId;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Flow;
@@ -66,21 +65,15 @@ record UnfollowedIds(
                 "Add a part that is unique to each instance. If nothing uses it, remove it together with any code that reads it, such as a @Value."));
   }
 
-  /** Returns where a producer gets its ids, and the earlier ones that those replace. */
+  /** Returns where a producer gets its ids, and those that a prefix replaces. */
   private static Stream<Site> placesOfIds(Producer producer) {
     return Stream.concat(
         producer.identities().stream()
             .flatMap(id -> Stream.concat(Stream.of(id.site()), id.value().origins().stream())),
-        producer.configs().stream().flatMap(UnfollowedIds::replacedIn));
-  }
-
-  private static Stream<Site> replacedIn(ClientConfig config) {
-    String key = MainSetting.TRANSACTIONAL_ID.key();
-    return config.lastSetting(key).stream()
-        .filter(last -> !last.conditional())
-        .flatMap(last -> config.settings().stream().filter(each -> !each.equals(last)))
-        .filter(each -> each.key().equals(key))
-        .map(Setting::site);
+        producer.configs().stream()
+            .flatMap(config -> config.settings().stream())
+            .filter(setting -> setting.key().equals(MainSetting.TRANSACTIONAL_ID.key()))
+            .map(Setting::site));
   }
 
   private Stream<CheckedItem> ofPrefixesForListeners(List<Site> unreachedSends) {

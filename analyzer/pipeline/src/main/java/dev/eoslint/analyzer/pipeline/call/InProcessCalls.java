@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.pipeline.call;
 
 import dev.eoslint.analyzer.dialect.effect.call.IdleCode;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
+import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.UnfollowedCall;
@@ -43,6 +44,7 @@ final class InProcessCalls {
         || call.type().filter(type -> type.is("java.util.function.Predicate")).isPresent()
         || buildsCriterion(call)
         || bindsParameter(call)
+        || isOnLostProducer(call)
         || (call.reason() == UnfollowedCall.Reason.NOT_IN_VIEW && isHarmlessByName(call));
   }
 
@@ -78,6 +80,15 @@ final class InProcessCalls {
         && Syntax.expressionsAround(call.site(), call.frame()).stream()
             .flatMap(outer -> Syntax.typed(outer, call.frame()).receiver().stream())
             .anyMatch(template -> template.types().all(InProcessCalls::isOfSpringJdbc));
+  }
+
+  /** Returns whether only the declaration of its receiver shows that it is a call of a producer. */
+  private static boolean isOnLostProducer(UnfollowedCall call) {
+    return call.reason() == UnfollowedCall.Reason.NOT_IN_VIEW
+        && Syntax.receiverAt(call.site(), call.frame())
+            .map(receiver -> Syntax.typed(receiver, call.frame()).types())
+            .filter(types -> types.all(type -> KafkaTypes.PRODUCER_TYPES.contains(type.name())))
+            .isPresent();
   }
 
   private static boolean isOfSpringJdbc(JavaType type) {

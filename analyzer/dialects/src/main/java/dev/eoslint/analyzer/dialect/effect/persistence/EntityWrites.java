@@ -383,6 +383,9 @@ public final class EntityWrites implements ThirdPartySemantics {
       case "update", "updateAll", "saveAll", "insertAll" ->
           Optional.of(
               save(target, call.method(), entityIn(given, call), Optional.empty(), given, call));
+      case "delete" ->
+          type.filter(_ -> call.state().projectTypeOf(given).isPresent())
+              .map(_ -> delete(target, type, call));
       case "findById" -> Optional.of(find(target, type, type, call));
       case "existsById" -> Optional.of(find(target, type, Optional.empty(), call));
       default -> Optional.empty();

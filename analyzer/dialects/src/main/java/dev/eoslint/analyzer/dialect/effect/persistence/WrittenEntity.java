@@ -25,6 +25,7 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** An entity that a call saves, and what saving it again would do. */
 final class WrittenEntity {
@@ -107,10 +108,14 @@ final class WrittenEntity {
   WriteDescription describeUpdate() {
     return mapping.client() == StoreClient.DATA_JDBC
             && mapping.version().isEmpty()
-            && object.isCreatedHere()
-            && object.identifier().isOfRecord()
+            && (object.isCreatedHere() ? object.identifier().isOfRecord() : arrivesInRecord())
         ? WriteDescription.set()
         : WriteDescription.unknown(Basis.CODE);
+  }
+
+  private boolean arrivesInRecord() {
+    return object.instances().isEmpty()
+        && ValueOrigins.of(entity, invocation.state()).parts().equals(Set.of(Origin.RECORD));
   }
 
   /** Returns what the model checker needs to know of the save. */

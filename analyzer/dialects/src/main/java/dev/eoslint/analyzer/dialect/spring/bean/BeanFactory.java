@@ -157,7 +157,7 @@ public final class BeanFactory {
                 type -> resolve(point, type, at).or(() -> ownBean(point, type, at))));
   }
 
-  /** Returns the bean of this name, if it holds settings or is of a type that is followed. */
+  /** Returns the bean of this name, if it is of the project, the JDK or a followed library. */
   Optional<AbstractValue> named(String name, TypeSymbol user, Execution at) {
     List<SpringBeans.Bean> named = SpringBeans.visibleFrom(user, beans.seenBy(user).named(name));
     if (named.isEmpty()) {
@@ -167,8 +167,12 @@ public final class BeanFactory {
     }
     return Optional.of(named.getFirst())
         .filter(_ -> named.size() == 1)
-        .filter(bean -> SETTINGS.contains(bean.type().name()) || isFollowed(bean.type().name(), at))
-        .map(bean -> create(bean, at));
+        .filter(bean ->
+            bean.type().symbol().isPresent()
+                || bean.type().name().startsWith("java.")
+                || isFollowed(bean.type().name(), at))
+        .map(bean -> create(bean, at))
+        .filter(bean -> !(bean instanceof AbstractValue.Opaque));
   }
 
   /** Old versions of Spring inject a map bean only through <code>@Value("#{name}")</code>. */

@@ -8,7 +8,7 @@ import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.Optional;
 
 /**
- * Gives {@code getBean("name")} the settings or the Kafka object that an injection would get.
+ * Gives {@code getBean("name")} the object that an injection would get.
  *
  * <p>Source: {@code BeanFactory} of the Spring Framework.
  */
