@@ -96,8 +96,19 @@ final class SuppliedValues {
 
   private boolean areAllSupplied(Stream<TypedExpression> values) {
     List<TypedExpression> all =
-        values.filter(value -> !value.expression().isNull() && !isRandom(value)).toList();
+        values.filter(value -> !isBlank(value) && !isRandom(value)).toList();
     return !all.isEmpty() && all.stream().allMatch(this::isSupplied);
+  }
+
+  /** Returns whether it is null, or is built without any value. */
+  private static boolean isBlank(TypedExpression value) {
+    return value.expression().isNull()
+        || (value.expression().isCallOf("build")
+            && value.callees().any(method -> method.declaration().isGenerated())
+            && value
+                .receiver()
+                .filter(start -> start.expression().isCallOf("builder"))
+                .isPresent());
   }
 
   /** Returns whether a fallback includes a new UUID, and so needs no question either. */
@@ -166,13 +177,13 @@ final class SuppliedValues {
     if (method.isEmpty() && isComponent(variable)) {
       return isComponentSupplied(variable);
     } else if (method.isEmpty()) {
-      return variable.assignments().complete() && areAllSupplied(values);
+      return areAllSupplied(values);
     }
     List<TypedExpression> given =
         Stream.concat(values, argumentsFor((LocalSymbol) variable, method.get())).toList();
     return !isManaged(method.get())
         && (isPublic(method.get())
-            ? given.stream().allMatch(value -> value.expression().isNull() || isSupplied(value))
+            ? given.stream().allMatch(value -> isBlank(value) || isSupplied(value))
             : areAllSupplied(given.stream()));
   }
 

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.coverage.Endpoint;
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
@@ -53,7 +54,8 @@ final class PlainProducers {
   private static boolean needsNoId(Producer producer) {
     return producer.framework() == Framework.KAFKA_CLIENTS
         && producer.configs().stream()
-            .flatMap(config -> config.lastSetting("transactional.id").stream())
+            .flatMap(config -> config.settings().stream())
+            .filter(setting -> setting.key().equals(MainSetting.TRANSACTIONAL_ID.key()))
             .allMatch(PlainProducers::isPassedOn);
   }
 

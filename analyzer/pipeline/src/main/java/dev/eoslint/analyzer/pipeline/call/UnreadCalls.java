@@ -20,6 +20,7 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,9 @@ public final class UnreadCalls {
 
   private final Set<MethodSymbol> followed = new HashSet<>();
 
+  private final Map<UnreadCall, List<MethodSymbol>> cleanups = new LinkedHashMap<>();
+  private final Map<Site, List<MethodSymbol>> cleanupsOutside = new HashMap<>();
+
   private record InDatabase(UnreadCall call, List<TransactionBoundary> boundaries) {}
 
   public UnreadCalls(
@@ -61,14 +65,19 @@ public final class UnreadCalls {
   void add(UnfollowedCall call) {
     Frame frame = call.frame();
     boolean inTopology = frame.isIn(KafkaTransactions.Topology.class);
-    if (call.site().library().isPresent() || wasFollowedBefore(call)) {
-      return;
-    } else if (!inTopology && KafkaTransactions.surround(call.state(), frame)) {
-      describe(call)
-          .map(unread -> unread.in(KafkaTransactions.beginsAround(call.state(), frame)))
-          .ifPresent(facts::see);
+    if (call.site().library().isPresent()) {
       return;
     }
+    Optional<List<MethodSymbol>> cleanup = cleanupOf(call);
+    if (!inTopology && KafkaTransactions.surround(call.state(), frame)) {
+      describe(call)
+          .map(unread -> unread.in(KafkaTransactions.beginsAround(call.state(), frame)))
+          .ifPresent(unread ->
+              cleanup.ifPresentOrElse(
+                  callees -> cleanups.put(unread, callees), () -> facts.see(unread)));
+      return;
+    }
+    cleanup.ifPresent(callees -> cleanupsOutside.put(call.site(), callees));
     if (inTopology || frame.detachments() > 0) {
       describe(call)
           .ifPresent(unread ->
@@ -88,19 +97,23 @@ public final class UnreadCalls {
   }
 
   /**
-   * Returns whether a catch block repeats a long call without record data, such as a shutdown, that
-   * was followed in a transaction before. What it does has its rows from that run.
+   * Returns the own method that a catch block calls past a limit and without record data, as it
+   * does a shutdown. If that is followed in a transaction elsewhere, what it does has its rows from
+   * there.
    */
-  private boolean wasFollowedBefore(UnfollowedCall call) {
-    return call.reason() == UnfollowedCall.Reason.PAST_A_LIMIT
-        && call.frame().handlesException()
-        && Sources.ofAll(call.arguments(), call.state()).isEmpty()
-        && call.arguments().stream()
-            .noneMatch(each -> each.isDecided() || call.state().isCode(each))
-        && Syntax.expressionsAround(call.site(), call.frame()).stream()
-            .filter(code -> code.site().equals(call.site()))
-            .map(code -> Syntax.typed(code, call.frame()).callees())
-            .anyMatch(callees -> !callees.isNone() && callees.all(followed::contains));
+  private static Optional<List<MethodSymbol>> cleanupOf(UnfollowedCall call) {
+    if (call.reason() != UnfollowedCall.Reason.PAST_A_LIMIT
+        || !call.frame().handlesException()
+        || !Sources.ofAll(call.arguments(), call.state()).isEmpty()
+        || call.arguments().stream()
+            .anyMatch(each -> each.isDecided() || call.state().isCode(each))) {
+      return Optional.empty();
+    }
+    return Syntax.expressionsAround(call.site(), call.frame()).stream()
+        .filter(code -> code.site().equals(call.site()))
+        .map(code -> Syntax.typed(code, call.frame()).ownCallees())
+        .filter(callees -> !callees.isEmpty())
+        .findFirst();
   }
 
   /** Records a function of unknown code that a library runs in a transaction, or as its task. */
@@ -144,6 +157,10 @@ public final class UnreadCalls {
 
   /** Records the calls whose transaction is only known once all pipelines have been analyzed. */
   public void finish() {
+    cleanups.values().removeIf(followed::containsAll);
+    cleanups.keySet().forEach(facts::see);
+    cleanupsOutside.values().removeIf(callees -> !followed.containsAll(callees));
+    outside.keySet().removeAll(cleanupsOutside.keySet());
     facts.flows().all().stream()
         .filter(flow ->
             flow.claims().stream().anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION))

@@ -106,16 +106,13 @@ final class WrittenEntity {
    * with the object's id, unless a version makes a retry fail.
    */
   WriteDescription describeUpdate() {
-    return mapping.client() == StoreClient.DATA_JDBC
-            && mapping.version().isEmpty()
-            && (object.isCreatedHere() ? object.identifier().isOfRecord() : arrivesInRecord())
+    boolean ofRecord =
+        object.isCreatedHere()
+            ? object.identifier().isOfRecord()
+            : ValueOrigins.of(entity, invocation.state()).parts().equals(Set.of(Origin.RECORD));
+    return ofRecord && mapping.client() == StoreClient.DATA_JDBC && mapping.version().isEmpty()
         ? WriteDescription.set()
         : WriteDescription.unknown(Basis.CODE);
-  }
-
-  private boolean arrivesInRecord() {
-    return object.instances().isEmpty()
-        && ValueOrigins.of(entity, invocation.state()).parts().equals(Set.of(Origin.RECORD));
   }
 
   /** Returns what the model checker needs to know of the save. */
