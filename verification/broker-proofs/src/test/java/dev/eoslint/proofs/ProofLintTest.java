@@ -127,7 +127,10 @@ final class ProofLintTest {
 
   private static LintSettings everyRule() {
     LintSettings settings =
-        LintSettings.defaults().withStrict(true).withMinimumConfidence(Confidence.LOW);
+        LintSettings.defaults()
+            .withGate(gate -> gate.withFailOnUnchecked(false))
+            .withStrict(true)
+            .withMinimumConfidence(Confidence.LOW);
     for (String name : Linting.LINTER.catalogue().names()) {
       settings = settings.withRule(name, RuleSetting.ON);
     }

@@ -59,7 +59,8 @@ record Service(Path root) {
   }
 
   LintRequest request() {
-    return request(LintSettings.defaults().withStrict(true));
+    return request(
+        LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false)).withStrict(true));
   }
 
   LintRequest request(LintSettings settings) {

@@ -47,7 +47,12 @@ record Comparison(
       program.writeTo(root);
       LintResult result =
           linter.lint(
-              new LintRequest(root, List.of(root), LintSettings.defaults().withStrict(true)));
+              new LintRequest(
+                  root,
+                  List.of(root),
+                  LintSettings.defaults()
+                      .withGate(gate -> gate.withFailOnUnchecked(false))
+                      .withStrict(true)));
       return new Comparison(
           program,
           observation,

@@ -22,7 +22,12 @@ final class BootLintTest {
       throws IOException {
     program.project().write(folder, "proof", "127.0.0.1:20000", "gateway=http://127.0.0.1:20001/");
 
-    LintResult result = Linting.lint(folder, LintSettings.defaults().withStrict(true));
+    LintResult result =
+        Linting.lint(
+            folder,
+            LintSettings.defaults()
+                .withGate(gate -> gate.withFailOnUnchecked(false))
+                .withStrict(true));
 
     assertThat(warnings(result))
         .as("%s", program)

@@ -27,7 +27,11 @@ final class AgreementTest {
     idiom.write(folder);
 
     LintResult result =
-        LINTER.lint(new LintRequest(folder, List.of(folder), LintSettings.defaults()));
+        LINTER.lint(
+            new LintRequest(
+                folder,
+                List.of(folder),
+                LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false))));
 
     assertThat(result.incomplete()).as("%s: %s", idiom, result.notices()).isFalse();
     List<String> warnings =

@@ -25,7 +25,11 @@ record Assessment(List<String> warnings, List<String> unchecked, Guarantee guara
     Project project = new Project(choices.parts(), choices.boot(), folder);
     project.write(new Listener(choices, 0).classes(project));
     LintResult result =
-        LINTER.lint(new LintRequest(folder, List.of(folder), LintSettings.defaults()));
+        LINTER.lint(
+            new LintRequest(
+                folder,
+                List.of(folder),
+                LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false))));
     return new Assessment(
         result.unfolded().stream()
             .filter(finding -> finding.severity() != Severity.INFO)

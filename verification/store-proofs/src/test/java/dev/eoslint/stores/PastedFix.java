@@ -34,7 +34,11 @@ final class PastedFix {
     Parts parts = harmful.parts();
     Finding finding =
         LINTER
-            .lint(new LintRequest(harmful.root(), List.of(harmful.root()), LintSettings.defaults()))
+            .lint(
+                new LintRequest(
+                    harmful.root(),
+                    List.of(harmful.root()),
+                    LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false))))
             .unfolded()
             .stream()
             .filter(each -> each.severity() != Severity.INFO)
@@ -71,7 +75,10 @@ final class PastedFix {
   private static String schemaWithInbox(Project project) {
     try {
       LintRequest request =
-          new LintRequest(project.root(), List.of(project.root()), LintSettings.defaults());
+          new LintRequest(
+              project.root(),
+              List.of(project.root()),
+              LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false)));
       InboxOutcome added = new InboxWriter(LINTER, request, file -> true).write(Progress.NONE);
       assertThat(added.failures()).isEmpty();
       return project.parts().text("schema") + String.join("\n", added.tables().get(0).statements());

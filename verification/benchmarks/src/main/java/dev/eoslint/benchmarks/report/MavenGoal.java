@@ -28,11 +28,9 @@ public record MavenGoal(List<String> maven, String version) {
    *
    * @param build the folder of the root POM
    */
-  public Optional<TreeReport> check(
-      String repository, Path build, Path module, boolean failOnUnchecked)
+  public Optional<TreeReport> check(String repository, Path build, Path module)
       throws IOException, InterruptedException {
-    Path report =
-        build.resolve("target/eoslint/" + (failOnUnchecked ? "unchecked" : "default") + ".json");
+    Path report = build.resolve("target/eoslint/default.json");
     Files.deleteIfExists(report);
     List<String> command = new ArrayList<>(maven);
     if (!module.equals(build)) {
@@ -42,8 +40,6 @@ public record MavenGoal(List<String> maven, String version) {
         List.of(
             "--batch-mode",
             "dev.eoslint:eoslint-maven-plugin:" + version + ":check",
-            "-Deoslint.minimumSeverity=warning",
-            "-Deoslint.failOnUnchecked=" + failOnUnchecked,
             "-Deoslint.jsonFile=" + report));
     String log = ChildProcess.run(command, build, PATIENCE).output();
     Files.createDirectories(report.resolveSibling(""));

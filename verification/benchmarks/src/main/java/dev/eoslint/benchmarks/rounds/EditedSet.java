@@ -67,12 +67,8 @@ final class EditedSet {
   }
 
   /** Runs the gate on one folder of a copy. */
-  TreeReport lint(Row service, Path copy, String linted, boolean failOnUnchecked)
-      throws IOException, InterruptedException {
+  TreeReport lint(Row service, Path copy, String linted) throws IOException, InterruptedException {
     List<String> options = new ArrayList<>(List.of("--min-severity=warning"));
-    if (failOnUnchecked) {
-      options.add("--fail-on-unchecked");
-    }
     options.addAll(Checkout.in(trees, service.text("repo")).options());
     return new EoslintCommand(Launcher.uncached(eoslint), options, Duration.ofMinutes(10))
         .lint(service.text("repo"), copy, linted)

@@ -45,21 +45,22 @@ record ListedMistake(MainCheck check, List<Place> places) {
         parts.group(1), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)));
   }
 
-  /** Returns which of the two runs it fails; the second is with {@code failOnUnchecked}. */
-  Outcome outcomeIn(TreeReport report, TreeReport withUnchecked) {
+  /** Returns whether it fails a run with the default settings, and how. */
+  Outcome outcomeIn(TreeReport report) {
     if (report.findings().stream().anyMatch(this::isReportedBy)) {
       return Outcome.FAILS;
     }
     boolean open =
-        withUnchecked.unchecked().getOrDefault(check.word(), List.of()).stream()
-            .anyMatch(row -> isAt(row) && failsAt(row, withUnchecked));
+        report.unchecked().getOrDefault(check.word(), List.of()).stream()
+            .anyMatch(row -> isAt(row) && failsAt(row, report));
     return open ? Outcome.NOT_CHECKED : Outcome.MISSED;
   }
 
   /** Returns whether a row that was not checked fails the build. One that is set aside does not. */
   private static boolean failsAt(Place row, TreeReport report) {
     return report.findings().stream()
-        .filter(finding -> finding.rule().equals("not-checked"))
+        .filter(
+            finding -> finding.rule().equals("not-checked") && !finding.severity().equals("info"))
         .flatMap(finding -> Stream.concat(Stream.of(finding.place()), finding.related().stream()))
         .anyMatch(row::overlaps);
   }

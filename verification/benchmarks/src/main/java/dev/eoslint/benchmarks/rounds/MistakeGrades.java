@@ -24,10 +24,10 @@ final class MistakeGrades {
   private final StringBuilder faults = new StringBuilder();
 
   /** Counts the mistakes and findings of one repository, from its two runs. */
-  void add(List<Row> mistakes, List<Row> judged, TreeReport report, TreeReport withUnchecked) {
+  void add(List<Row> mistakes, List<Row> judged, TreeReport report) {
     for (Row row : mistakes) {
       ListedMistake mistake = ListedMistake.of(row);
-      Outcome outcome = mistake.outcomeIn(report, withUnchecked);
+      Outcome outcome = mistake.outcomeIn(report);
       Group group = new Group(mistake.check(), row.oneOf("origin", List.of("present", "inserted")));
       outcomes.computeIfAbsent(group, first -> new ArrayList<>()).add(outcome);
       if (outcome != Outcome.FAILS) {
@@ -39,6 +39,9 @@ final class MistakeGrades {
       }
     }
     for (ReportedFinding finding : report.findings()) {
+      if (finding.severity().equals("info") || finding.rule().equals("not-checked")) {
+        continue;
+      }
       String judgment = judgmentOf(finding, judged);
       judgments.add(judgment);
       if (!judgment.equals("true")) {
@@ -66,7 +69,7 @@ final class MistakeGrades {
   String render() {
     TextTable table =
         new TextTable(
-            2, "Check", "Origin", "Fails the build", "Only with failOnUnchecked", "Passes both");
+            2, "Check", "Origin", "Fails with a finding", "Fails as not checked", "Passes");
     outcomes.forEach((group, all) ->
         table.row(
             group.check().word(),

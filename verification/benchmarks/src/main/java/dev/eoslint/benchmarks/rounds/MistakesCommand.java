@@ -46,14 +46,12 @@ public final class MistakesCommand implements Callable<Integer> {
             grades.add(
                 set.rowsOf(service, "mistakes.tsv"),
                 set.rowsOf(service, "findings.tsv"),
-                lint(service, /* failOnUnchecked= */ false),
-                lint(service, /* failOnUnchecked= */ true)));
+                lint(service)));
     System.out.print(grades.render());
     return complete ? 0 : 1;
   }
 
-  private TreeReport lint(Row service, boolean failOnUnchecked)
-      throws IOException, InterruptedException {
+  private TreeReport lint(Row service) throws IOException, InterruptedException {
     Path copy = set.copyOf(service, List.of("."));
     String application = service.text("application");
     if (!plugin.isEmpty() && service.has("build")) {
@@ -62,13 +60,12 @@ public final class MistakesCommand implements Callable<Integer> {
               .check(
                   service.text("repo"),
                   copy.resolve(service.text("build")).normalize(),
-                  copy.resolve(application).normalize(),
-                  failOnUnchecked);
+                  copy.resolve(application).normalize());
       if (report.isPresent()) {
         return report.get();
       }
       System.err.println("note: Maven did not get to the goal in " + service.text("repo") + ".");
     }
-    return set.lint(service, copy, application, failOnUnchecked);
+    return set.lint(service, copy, application);
   }
 }

@@ -33,8 +33,7 @@ public final class SwitchedCommand implements Callable<Integer> {
                 set.lint(
                     service,
                     set.copyOf(service, List.of(service.text("folders").split(",", -1))),
-                    ".",
-                    /* failOnUnchecked= */ false)));
+                    ".")));
     grades.lines().forEach(System.out::println);
     return complete ? 0 : 1;
   }

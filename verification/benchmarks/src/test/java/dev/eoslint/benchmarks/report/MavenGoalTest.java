@@ -26,27 +26,26 @@ final class MavenGoalTest {
 
   @Test
   void moduleIsCheckedWithThoseThatItNeeds() throws Exception {
-    assertThat(maven(REPORTING).check("acme/shop", build, build.resolve("apps/orders"), true))
+    assertThat(maven(REPORTING).check("acme/shop", build, build.resolve("apps/orders")))
         .map(TreeReport::javaFiles)
         .contains(7);
-    assertThat(Files.readString(build.resolve("target/eoslint/unchecked.json.log")))
+    assertThat(Files.readString(build.resolve("target/eoslint/default.json.log")))
         .startsWith("--projects apps/orders --also-make ")
-        .contains("dev.eoslint:eoslint-maven-plugin:1.2.3:check", "-Deoslint.failOnUnchecked=true");
+        .contains("dev.eoslint:eoslint-maven-plugin:1.2.3:check");
   }
 
   @Test
   void wholeBuildIsCheckedWithoutASelection() throws Exception {
-    assertThat(maven(REPORTING).check("acme/shop", build, build, false)).isPresent();
+    assertThat(maven(REPORTING).check("acme/shop", build, build)).isPresent();
     assertThat(Files.readString(build.resolve("target/eoslint/default.json.log")))
-        .doesNotContain("--projects")
-        .contains("-Deoslint.minimumSeverity=warning", "-Deoslint.failOnUnchecked=false");
+        .doesNotContain("--projects", "minimumSeverity", "failOnUnchecked");
   }
 
   @Test
   void buildThatFailsBeforeTheGoalDoesNotGetAnEarlierReport() throws Exception {
-    assertThat(maven(REPORTING).check("acme/shop", build, build, false)).isPresent();
+    assertThat(maven(REPORTING).check("acme/shop", build, build)).isPresent();
 
-    assertThat(maven("exit 1").check("acme/shop", build, build, false)).isEmpty();
+    assertThat(maven("exit 1").check("acme/shop", build, build)).isEmpty();
   }
 
   private static MavenGoal maven(String script) {

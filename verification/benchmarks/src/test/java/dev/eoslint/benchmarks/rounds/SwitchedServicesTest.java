@@ -120,17 +120,17 @@ final class SwitchedServicesTest {
             write(
                 "findings.tsv",
                 "place\trule\tjudgment\nA.java:5\texternal-effect-in-transaction\tfalse\n")),
-        new TreeReport(
-            1, 1, List.of(first, finding("warning", 5)), List.of(), List.of(), Map.of(), Map.of()),
         // The row of line 3 is set aside, and so has no finding.
         new TreeReport(
             1,
             1,
             List.of(
+                first,
+                finding("warning", 5),
                 new ReportedFinding(
                     "a/b",
                     "not-checked",
-                    "error",
+                    "warning",
                     "high",
                     "",
                     new Place("A.java", 2, 2),

@@ -36,7 +36,11 @@ record Claim(Finding finding) {
   /** Lints a project with the default settings. */
   static List<Claim> about(Path project) {
     LintResult result =
-        LINTER.lint(new LintRequest(project, List.of(project), LintSettings.defaults()));
+        LINTER.lint(
+            new LintRequest(
+                project,
+                List.of(project),
+                LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false))));
     if (result.incomplete()) {
       throw new IllegalStateException(project + " was not analyzed: " + result.notices());
     }

@@ -32,7 +32,12 @@ record Linted(Setup setup, Use use, List<Finding> warnings, List<String> otherRu
     sources.writeApplication(setup.prefix());
     sources.writeListener(use);
     sources.writeConfigurations(setup, "Managers");
-    LintResult result = LINTER.lint(new LintRequest(root, List.of(root), LintSettings.defaults()));
+    LintResult result =
+        LINTER.lint(
+            new LintRequest(
+                root,
+                List.of(root),
+                LintSettings.defaults().withGate(gate -> gate.withFailOnUnchecked(false))));
     List<Finding> failing =
         result.unfolded().stream().filter(each -> each.severity() != Severity.INFO).toList();
     return new Linted(
