@@ -103,8 +103,8 @@ final class WorkspaceTest {
       // The consumer's settings are in a file that is not there, so auto-commit and isolation are
       // open.
       assertThat(editor.settled().codes(loose)).containsExactly("not-checked", CONSTANT_ID);
-      assertThat(editor.client().diagnostics(loose).get(1).getSeverity())
-          .isEqualTo(DiagnosticSeverity.Hint);
+      assertThat(editor.client().diagnostics(loose).getFirst().getSeverity())
+          .isEqualTo(DiagnosticSeverity.Warning);
       assertThat(editor.client().publishedFor(neighbor)).isEmpty();
     }
   }

@@ -59,6 +59,7 @@ final class CloudStreamProofTest {
             "unchecked-send",
             "unchecked-send",
             "acks-not-all",
+            "not-checked",
             "ignored-guarantee-setting",
             "ignored-guarantee-setting",
             "ignored-guarantee-setting");

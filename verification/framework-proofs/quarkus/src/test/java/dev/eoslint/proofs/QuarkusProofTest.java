@@ -76,6 +76,7 @@ final class QuarkusProofTest {
             "commit-before-processing",
             "failure-skipped-then-committed",
             "failure-skipped-then-committed",
+            "not-checked",
             "offsets-not-in-transaction",
             "pipeline-reads-uncommitted");
     assertThat(sample("fixed", fixed).brokenRules()).isEmpty();

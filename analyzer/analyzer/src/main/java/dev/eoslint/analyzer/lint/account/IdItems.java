@@ -81,6 +81,10 @@ record IdItems(KafkaApplication application, MainFindings findings, List<Deploym
   }
 
   private CheckedItem ofInfo(Finding info, TransactionalIdentity id, Producer producer) {
+    if (producer.framework().takesCheckpoints()) {
+      return Items.IDS.setAside(
+          info.site(), info.message() + " The workers of one job share it by design.");
+    }
     List<ClientConfig> withId = SettingResolver.idsOf(producer, id).map(Candidate::config).toList();
     if (!withId.isEmpty()
         && withId.stream().allMatch(config -> Environments.isLocal(producer, config, KEY))) {
