@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.SourceText;
@@ -56,7 +55,7 @@ final class Copy {
             new LintRequest(
                 root,
                 List.of(root),
-                LintSettings.defaults()
+                ShippedLinter.WITHOUT_DOUBTS
                     .withStrict(true)
                     .withGate(gate -> gate.withFailOn(FailingLevel.INFO))));
     original = checker.run(Comparison.BASELINE);

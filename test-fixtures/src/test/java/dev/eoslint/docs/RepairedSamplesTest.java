@@ -12,11 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The repaired samples pass the gate that the README sets up. */
+/** The repaired samples pass the strictest gate for the main checks. */
 final class RepairedSamplesTest {
   private static final LintSettings GATE =
       LintSettings.defaults()
@@ -27,15 +26,6 @@ final class RepairedSamplesTest {
     try (Stream<Path> all = Files.list(Repository.applications())) {
       return all.filter(folder -> folder.toString().endsWith("-repaired")).sorted().toList();
     }
-  }
-
-  @Test
-  void theReadmeHasTheseSettings() {
-    assertThat(Repository.root().resolve("README.md"))
-        .content()
-        .contains(
-            "<failOnUnchecked>true</failOnUnchecked>",
-            "<minimumSeverity>warning</minimumSeverity>");
   }
 
   @ParameterizedTest

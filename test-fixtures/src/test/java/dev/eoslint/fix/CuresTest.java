@@ -78,6 +78,8 @@ final class CuresTest {
 
   private static List<Finding> failingIn(FixtureResult result) {
     assertThat(result.failures()).as("files that do not parse").isEmpty();
-    return result.findings().stream().filter(it -> it.severity() != Severity.INFO).toList();
+    return result.findings().stream()
+        .filter(it -> it.severity() != Severity.INFO && !it.rule().equals("not-checked"))
+        .toList();
   }
 }

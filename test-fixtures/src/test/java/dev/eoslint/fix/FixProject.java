@@ -156,10 +156,10 @@ record FixProject(Path root) {
 
   /** Returns all findings of a run with the default settings. */
   List<Finding> defaultFindings() {
-    return resultWith(LintSettings.defaults()).findings();
+    return resultWith(ShippedLinter.WITHOUT_DOUBTS).findings();
   }
 
-  /** Returns the rules whose findings fail a build with the default settings. */
+  /** Returns the rules whose findings fail a build, apart from what was not checked. */
   List<String> failing() {
     return defaultFindings().stream()
         .filter(finding -> finding.severity() != Severity.INFO)

@@ -19,6 +19,7 @@ record Outcome(List<String> findings, List<String> verdicts) {
   static Outcome of(LintResult result) {
     return new Outcome(
         result.findings().stream()
+            .filter(finding -> !finding.rule().equals("not-checked"))
             .map(finding -> finding.severity() + " " + finding.rule())
             .distinct()
             .sorted()

@@ -2,7 +2,6 @@ package dev.eoslint.rewrite;
 
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.fixtures.FixtureResult;
@@ -106,7 +105,7 @@ final class CombinedTrials {
     }
     boolean strict = round % 2 == 0;
     UnchangedFixture unchanged =
-        new UnchangedFixture(project, LintSettings.defaults().withStrict(strict));
+        new UnchangedFixture(project, ShippedLinter.WITHOUT_DOUBTS.withStrict(strict));
     // Fewer steps show the cause better, so a failure ends at the first step that makes it.
     Trial whole = compare(original, unchanged, steps, number);
     for (int count = 1; whole.differs() && count < steps.size(); count++) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.javaparser.ast.stmt.ExpressionStmt;
 import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.account.CheckedItem;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.fixtures.Repository;
@@ -97,7 +96,7 @@ final class RegistriesTest {
     Path copy = Files.createTempDirectory(scratch, "copy").resolve(fixture.name());
     fixture.write(copy);
     return ShippedLinter.INSTANCE.lint(
-        new LintRequest(copy, List.of(copy), LintSettings.defaults()));
+        new LintRequest(copy, List.of(copy), ShippedLinter.WITHOUT_DOUBTS));
   }
 
   /**

@@ -25,7 +25,7 @@ final class Trials {
   /** Trials in a row prefer the same fixture, which is then linted unchanged only once. */
   private static final int TRIALS_PER_FIXTURE = 6;
 
-  private static final LintSettings STRICT = LintSettings.defaults().withStrict(true);
+  private static final LintSettings STRICT = ShippedLinter.WITHOUT_DOUBTS.withStrict(true);
 
   private final Linter linter = ShippedLinter.INSTANCE;
   private final Map<String, Fixture> fixtures = new HashMap<>();

@@ -42,8 +42,8 @@ public record AcceptingComment(FixDetails.Snippet code, String line, String acce
 
   /** Returns the comment above a listener that accepts the places with these marks. */
   public static FixDetails.Snippet ofListener(List<String> marks) {
-    return FixDetails.Snippet.java(
-        "// eoslint:ignore[%s] %s<reason>".formatted(MainCheckAccount.RULE, listOf(marks)));
+    return new FixDetails.Snippet(
+        "java", "// eoslint:ignore[%s] %s<reason>".formatted(MainCheckAccount.RULE, listOf(marks)));
   }
 
   /** Returns what stands between the rule and the reason in such a comment. */

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint.account;
 
-import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyNames;
+import dev.eoslint.analyzer.knowledge.names.Guess;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.Effect.Repetition;
@@ -226,7 +227,7 @@ record CallItems(MainFindings findings, Objections objections) {
     Site place = guard.site();
     String where = place.equals(effect.site()) ? "" : " (%s)".formatted(place.briefly());
     String doubt =
-        guard.header().filter(IdempotencyNames::isTracingHeader).isPresent()
+        guard.header().filter(name -> Guess.TRACING_HEADER.matches(Words.joined(name))).isPresent()
             ? "which usually only traces a request"
             : "whose value could not be traced to the record";
     return guard.kind() == IdempotencyEvidence.Kind.KEY

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
 import dev.eoslint.analyzer.model.PassGrounds;
@@ -17,6 +18,7 @@ import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Finding;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +33,28 @@ record IdItems(KafkaApplication application, MainFindings findings, List<Deploym
 
   Stream<CheckedItem> all() {
     return application.producers().stream()
-        .flatMap(producer -> producer.identities().stream().flatMap(id -> of(id, producer)));
+        .flatMap(producer ->
+            producer.identities().stream()
+                .flatMap(id -> of(id, producer).map(item -> inOwnCode(item, id, producer))));
+  }
+
+  /** Moves an open item from a jar, which takes no comment, to where the application uses it. */
+  private CheckedItem inOwnCode(CheckedItem item, TransactionalIdentity id, Producer producer) {
+    if (item.outcome() != CheckedItem.Outcome.NOT_CHECKED || item.site().library().isEmpty()) {
+      return item;
+    }
+    return Stream.of(
+            id.value().origins().stream(),
+            Stream.of(producer.creation()),
+            application.flows().stream()
+                .filter(flow -> flow.module().equals(producer.module()))
+                .map(Flow::entry))
+        .flatMap(Function.identity())
+        .filter(site -> site.library().isEmpty())
+        .findFirst()
+        .map(site ->
+            Items.IDS.notChecked(site, item.reason(), item.step()).withCureSeen(item.cureSeen()))
+        .orElse(item);
   }
 
   private Stream<CheckedItem> of(TransactionalIdentity id, Producer producer) {

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 class Bookings {
   @Autowired KafkaTemplate<String, String> kafka;
 
-  // expect: pipeline-reads-uncommitted (info)
+  // expect: pipeline-reads-uncommitted
   @KafkaListener(topics = "bookings")
   void booked(String booking) {
     kafka.send("tickets", booking);

@@ -29,7 +29,7 @@ public final class IdempotencyNames {
   }
 
   /** Returns whether a header of this name usually only traces a request. */
-  public static boolean isTracingHeader(String name) {
+  private static boolean isTracingHeader(String name) {
     return Guess.TRACING_HEADER.matches(Words.joined(name));
   }
 

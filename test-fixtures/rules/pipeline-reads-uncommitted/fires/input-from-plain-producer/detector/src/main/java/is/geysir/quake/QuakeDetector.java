@@ -19,7 +19,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public class QuakeDetector {
 
     public static void main(String[] args) {
-        Map<String, Object> reading = Map.of( // expect: pipeline-reads-uncommitted (info)
+        Map<String, Object> reading = Map.of( // expect: pipeline-reads-uncommitted
                 ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, "quake-kafka:9092",
                 ConsumerConfig.GROUP_ID_CONFIG, "quake-detector",
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
