@@ -6,9 +6,9 @@ def relay = root.resolve('src/main/java/com/shelfwise/pricing/PriceRelay.java')
 def report = root.resolve('target/eoslint/eoslint.sarif')
 
 // In the form of Maven's own compiler, which editors turn into links.
-assert log =~ /(?m)^\[(WARNING|ERROR)] \Q${relay}\E:\[27,31] hardcoded-transactional-id: .+$/
-assert log =~ /(?m)hardcoded-transactional-id: .+\R\[\w+]   why: /
-assert log =~ /(?m)^\[\w+]   fix: .{1,133}$/
+assert log =~ /(?m)^\[ERROR] \Q${relay}\E:\[27,31] warning: hardcoded-transactional-id: .+$/
+assert log =~ /(?m)hardcoded-transactional-id: .+\R {10}why: /
+assert log =~ /(?m)^ {10}fix: .{1,133}$/
 assert log =~ /(?m)^\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\.\R\[INFO] 1 (warning|error)\. To learn more: .+$/
 assert log =~ /(?m)^\[INFO] .*Report: \Q${report}\E$/
 

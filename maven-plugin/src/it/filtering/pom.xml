@@ -37,6 +37,10 @@
         <groupId>dev.eoslint</groupId>
         <artifactId>eoslint-maven-plugin</artifactId>
         <version>@project.version@</version>
+        <configuration>
+          <!-- The script of this test names the setting, and is no part of the application. -->
+          <excludes>**/check-build.groovy</excludes>
+        </configuration>
         <executions>
           <execution>
             <goals>
