@@ -155,13 +155,12 @@ public final class LibraryCallers {
     return Stream.concat(Stream.of(module), modules.enclosing(module).stream())
         .flatMap(each -> BUILD_FILES.stream().map(name -> Folders.child(each.root(), name)))
         .flatMap(path -> sources.file(path).stream())
-        .anyMatch(file -> PUBLISHING.matcher(sources.text(file).content()).find());
+        .anyMatch(file -> sources.text(file).mentions(PUBLISHING));
   }
 
   private boolean showsApplication(SourceFile file) {
     return OF_APPLICATION.matcher(file.path()).find()
-        || (file.kind() == FileKind.JAVA
-            && MAIN.matcher(read.withLibraries().text(file).content()).find());
+        || (file.kind() == FileKind.JAVA && read.withLibraries().text(file).mentions(MAIN));
   }
 
   /** Returns the outermost expression in a place, which may also be just the start of a line. */

@@ -67,7 +67,7 @@ final class PlainProducers {
 
   private static boolean mayBegin(SourceFile file, SourceTree sources) {
     if (file.kind() == FileKind.JAVA) {
-      return file.isInLibrary() || MAY_BEGIN.matcher(sources.text(file).content()).find();
+      return file.isInLibrary() || sources.text(file).mentions(MAY_BEGIN);
     }
     return IdMentions.in(sources.text(file).withoutComments(), false).findAny().isPresent();
   }
