@@ -88,7 +88,7 @@ final class SettingsOptions {
   private static final Option STRICT =
       Usage.flag(
           "strict",
-          "Also warn about the kinds of lost or duplicated records that are infos by default.");
+          "Also warn about the kinds of finding that often need no fix, and are infos by default.");
   private static final Option KAFKA_VERSION =
       Usage.option(
           "kafka-version",

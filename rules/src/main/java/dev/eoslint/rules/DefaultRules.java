@@ -3,10 +3,8 @@ package dev.eoslint.rules;
 import java.util.Set;
 
 /**
- * Which rules run unless the settings say otherwise.
- *
- * <p>A rule leaves this list when more than one in ten of its findings on real applications are
- * wrong. Many of these rules have not met a real application yet: fixtures alone speak for them.
+ * Which rules run unless the settings say otherwise. {@code verification/benchmarks/rules.tsv} says
+ * which of them may fail a build with a warning.
  */
 public final class DefaultRules {
 

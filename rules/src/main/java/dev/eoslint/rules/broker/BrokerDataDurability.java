@@ -3,6 +3,7 @@ package dev.eoslint.rules.broker;
 import dev.eoslint.analyzer.kafka.BrokerKey;
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.DeclaredTopic;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -27,6 +28,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "min.insync.replicas is at or above the replication factor",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "durability"})
 @Needs

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.BrokerCluster;
 import dev.eoslint.analyzer.model.BrokerCount;
 import dev.eoslint.analyzer.model.BrokerCount.Precision;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
         "the settings keep the brokers from creating or writing the transaction log or the offsets topic",
     infoIf =
         "the replication factor is 2, min.isr is 1 with only two brokers, or the cluster is one for development",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "durability"})
 @Needs

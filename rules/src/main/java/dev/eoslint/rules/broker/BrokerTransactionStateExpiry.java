@@ -2,6 +2,7 @@ package dev.eoslint.rules.broker;
 
 import dev.eoslint.analyzer.kafka.BrokerKey;
 import dev.eoslint.analyzer.model.BrokerCluster;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -24,6 +25,7 @@ import java.util.Optional;
     title = "Producer state expires too early",
     since = "0.1.0",
     severity = Severity.WARNING,
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "timeout"})
 @Needs

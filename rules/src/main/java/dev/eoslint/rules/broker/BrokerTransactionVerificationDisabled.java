@@ -2,6 +2,7 @@ package dev.eoslint.rules.broker;
 
 import dev.eoslint.analyzer.kafka.BrokerKey;
 import dev.eoslint.analyzer.model.BrokerCluster;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionVersion;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -26,6 +27,7 @@ import java.util.Set;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "a command leaves transaction.version at 0 or 1",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     kafkaVersions = "brokers 3.6 and later",
     tags = {"broker", "transactions"})

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.checkpoint;
 
 import dev.eoslint.analyzer.model.CheckpointedJob;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the guarantee is explicitly NONE and the job asks for no more",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     tags = {"producer", "durability", "flink"})
 @Needs

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.checkpoint;
 
 import dev.eoslint.analyzer.model.CheckpointedJob;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.SettingResolver;
@@ -30,6 +31,7 @@ import java.util.Optional;
     warningIf =
         "the interval comes from a cluster's configuration file, the timeout exceeds it by less than 50 seconds, or the value is only a placeholder's default",
     infoIf = "the value is a placeholder's default and another reason for a warning holds",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts", "flink"})
 @Needs

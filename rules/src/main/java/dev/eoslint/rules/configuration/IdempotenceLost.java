@@ -1,5 +1,6 @@
 package dev.eoslint.rules.configuration;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Mitigation;
@@ -26,6 +27,7 @@ import java.util.List;
     severity = Severity.WARNING,
     infoIf =
         "no pipeline of the producer asks for more, or the value is only a placeholder's default",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "idempotence", "configuration"})

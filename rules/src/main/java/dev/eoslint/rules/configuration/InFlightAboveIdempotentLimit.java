@@ -1,6 +1,7 @@
 package dev.eoslint.rules.configuration;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -28,6 +29,7 @@ import java.util.List;
     warningIf =
         "clients 3.x or of an unknown version may only turn idempotence off, or the value is only a placeholder's default",
     infoIf = "both reasons for a warning hold",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     kafkaVersions = "3.0.1 and later; all with explicit idempotence or a transactional id",
     fixable = true,

@@ -2,6 +2,7 @@ package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.DeliveryHazard.AcknowledgmentMismatch;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
     title = "Listener does not fit the acknowledgment mode",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the listener never acknowledges, and the run is not strict",
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "offsets"})
 @Needs(FlowTrait.POLL_LOOP)
@@ -68,7 +70,8 @@ public final class AckModeMismatch implements Rule {
             "Its offsets are never committed, so each restart or rebalance processes the records"
                 + " again or, with auto.offset.reset=latest, skips those that are not processed yet.",
             "Take an Acknowledgment parameter and call acknowledge() when the record has been processed.")
-        .at(mismatch);
+        .at(mismatch)
+        .withEvidence(EvidenceClass.ADVISORY);
   }
 
   private static Problem getsNoAcknowledgment(AcknowledgmentMismatch mismatch) {

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.RepeatedSend;
@@ -27,6 +28,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the producer is not transactional, and its pipeline has no transaction or promise",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     tags = {"producer", "idempotence"})

@@ -44,7 +44,8 @@ import java.util.stream.Stream;
       EvidenceClass.UNCONFIRMED,
       // This rule also reports lost side work, whatever the cause.
       EvidenceClass.UNCHECKED_SEND,
-      EvidenceClass.EARLY_COMMIT
+      EvidenceClass.EARLY_COMMIT,
+      EvidenceClass.ADVISORY
     },
     tags = {"consumer", "offsets", "failures"})
 @Needs(

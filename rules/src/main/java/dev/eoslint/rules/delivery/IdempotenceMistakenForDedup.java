@@ -1,6 +1,7 @@
 package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.Effective;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -28,6 +29,7 @@ import java.util.Optional;
     title = "Record is resent with a new producer",
     since = "0.1.0",
     severity = Severity.WARNING,
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "idempotence"})
 @Needs

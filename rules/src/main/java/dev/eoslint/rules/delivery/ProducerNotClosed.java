@@ -1,6 +1,7 @@
 package dev.eoslint.rules.delivery;
 
 import dev.eoslint.analyzer.model.AbandonedProducer;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -22,6 +23,7 @@ import java.util.List;
     title = "Producer is not closed or flushed",
     since = "0.1.0",
     severity = Severity.WARNING,
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "durability"})
 @Needs

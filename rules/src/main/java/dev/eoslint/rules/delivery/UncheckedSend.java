@@ -40,7 +40,8 @@ import java.util.stream.Stream;
       EvidenceClass.UNCHECKED_SEND,
       EvidenceClass.SWALLOWED_SEND,
       EvidenceClass.PRECAUTION,
-      EvidenceClass.UNCONFIRMED
+      EvidenceClass.UNCONFIRMED,
+      EvidenceClass.ADVISORY
     },
     tags = {"producer", "durability"})
 @Needs(

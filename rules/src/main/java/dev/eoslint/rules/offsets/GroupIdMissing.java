@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.GroupCall;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
@@ -36,6 +37,7 @@ import java.util.Optional;
     severity = Severity.ERROR,
     warningIf =
         "the consumer joins a new group at each start, or group.id is blank and the Kafka version is unknown",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     tags = {"consumer", "configuration", "offsets"})
 @Needs

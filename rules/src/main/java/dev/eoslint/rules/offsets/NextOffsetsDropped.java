@@ -1,6 +1,7 @@
 package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PollingFault;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -24,6 +25,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the client version is unknown",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     kafkaVersions = "4.0 and later",
     tags = {"consumer", "offsets"})

@@ -2,6 +2,7 @@ package dev.eoslint.rules.pipeline;
 
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Producer;
@@ -38,6 +39,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "only the names of the variables that hold the addresses differ",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     tags = {"consumer", "producer", "transactions", "offsets"})
 @Needs

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.pipeline;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.SpanningTransaction;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -20,6 +21,7 @@ import java.util.List;
     title = "Transaction spans polls without a rebalance listener",
     since = "0.1.0",
     severity = Severity.WARNING,
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "transactions", "rebalance"})
 @Needs

@@ -2,6 +2,7 @@ package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.DeliveryHazard;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.SideWork;
 import dev.eoslint.analyzer.model.Site;
@@ -29,6 +30,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "a framework's send goes to a topic that is named for logs, metrics or traces",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions"})
 @Needs

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.streams;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -29,6 +30,7 @@ import java.util.Set;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "delivery.timeout.ms is below 120000",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     tags = {"streams", "producer"})
 @Needs

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.streams;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.Value;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
     warningIf =
         "Kafka Streams is 3.x or of an unknown version, the value is only a placeholder's default, or no application takes the branch that sets it",
     infoIf = "the first two reasons for a warning hold",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"streams", "versions"})

@@ -3,6 +3,7 @@ package dev.eoslint.rules.streams;
 import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Effective;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.SettingResolver;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
     title = "Streams internal topics have one replica",
     since = "0.1.0",
     severity = Severity.WARNING,
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"streams", "durability"})
 @Needs

@@ -2,6 +2,7 @@ package dev.eoslint.rules.streams;
 
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.model.Action;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.TopologyStep;
@@ -27,6 +28,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the application is not exactly-once, or the topic is named for errors or auditing",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     tags = {"streams", "producer", "transactions"})
 @Needs

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.timing;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
 import dev.eoslint.analyzer.model.Producer;
@@ -30,6 +31,7 @@ import java.util.Optional;
     title = "Transaction can outlast max.poll.interval.ms",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "only the two settings show it, and the run is not strict",
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "transactions", "timeouts"})
 @Needs
@@ -88,6 +90,7 @@ public final class PollIntervalShorterThanTransaction implements Rule {
             .withWhy(
                 "The consumer can be removed from its group during a transaction. Its offsets"
                     + " are then rejected and the batch is redone.")
+            .withEvidence(EvidenceClass.ADVISORY)
             .withFix(SettingFix.change(interval.setting(), timeout.text()).text(" or more."))
             .withRelated(timeout.setting().site(), "the transaction timeout")
             .withRelated(transaction.begin(), transaction.kind().phrase()));

@@ -1,5 +1,6 @@
 package dev.eoslint.rules.timing;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -25,6 +26,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the timeout is at most 300000 ms, or the value is only a placeholder's default",
+    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "timeouts"})
 @Needs

@@ -130,7 +130,10 @@ final class EvidenceIndex {
 
   List<Problem> addedTo(List<Problem> problems, Rule rule) {
     RuleInfo info = rule.getClass().getAnnotation(RuleInfo.class);
-    List<EvidenceClass> ofRule = info == null ? List.of() : takenBy(info);
+    if (info == null) {
+      return problems;
+    }
+    List<EvidenceClass> ofRule = takenBy(info);
     return problems.stream()
         .map(problem ->
             classOf(problem, ofRule)
@@ -138,7 +141,15 @@ final class EvidenceIndex {
                 .filter(any -> problem.proof().filter(Proof::isComplete).isEmpty())
                 .map(problem::withEvidence)
                 .orElse(problem))
+        .map(problem ->
+            isAdvisory(problem, info) ? problem.withEvidence(EvidenceClass.ADVISORY) : problem)
         .toList();
+  }
+
+  private static boolean isAdvisory(Problem problem, RuleInfo rule) {
+    return List.of(rule.evidence()).contains(EvidenceClass.ADVISORY)
+        && problem.evidence().isEmpty()
+        && problem.severity().orElse(rule.severity()) == Severity.WARNING;
   }
 
   /**

@@ -44,7 +44,12 @@ public enum EvidenceClass {
    * The way of a setting to its consumer is lost, and nothing in the application sets the right
    * value.
    */
-  KEY_SEARCH;
+  KEY_SEARCH,
+  /**
+   * The code need not fail or lose a record, and the warnings of its rule are not measured to be
+   * reliable. A rule that lists this class gives it to each warning that has no other.
+   */
+  ADVISORY;
 
   /** Returns its name in reports, such as {@code unchecked-send}. */
   @Api

@@ -9,7 +9,7 @@ import dev.eoslint.analyzer.model.EvidenceClass;
  * worth fixing, both in the development rounds and on unseen code. {@code
  * verification/benchmarks/services} measures that, and the README of its rounds has the figures.
  * The exception is {@code KEY_SEARCH}, a part of the main checks that is only measured for being
- * true.
+ * true. {@code verification/benchmarks/rules.tsv} has the counts that make a rule {@code ADVISORY}.
  */
 public final class EvidenceTable {
 
@@ -33,7 +33,8 @@ public final class EvidenceTable {
           UNCONFIRMED,
           UNPROVEN,
           OLD_CLIENT,
-          FAILING_ABORT ->
+          FAILING_ABORT,
+          ADVISORY ->
           Severity.INFO;
     };
   }
