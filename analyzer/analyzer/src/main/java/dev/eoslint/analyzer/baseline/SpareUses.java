@@ -56,7 +56,10 @@ final class SpareUses<T> {
     return found.stream().distinct().toList();
   }
 
-  /** An entry that names its callers can leave its module, since those tell a move from a copy. */
+  /**
+   * Returns whether {@code key} can be the finding of {@code old} at a new place. Only an entry
+   * that names its callers can leave its module, since they tell a move from a copy.
+   */
   private static boolean mayHaveMoved(FindingKey old, FindingKey key) {
     return old.rule().equals(key.rule())
         && !key.isWorseThan(old)

@@ -105,7 +105,7 @@ public final class Fixes {
   }
 
   /** Returns these fixes for a build that fails from another severity on. */
-  public Fixes from(Severity lowest) {
+  public Fixes withLowestSeverity(Severity lowest) {
     return within(editable, new ActionScope(lowest, scope.selectedRules()));
   }
 

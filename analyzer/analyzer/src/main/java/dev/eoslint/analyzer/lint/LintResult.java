@@ -84,7 +84,7 @@ public record LintResult(
   /** Returns this result as a module of a build judges it, which can have options of its own. */
   public LintResult withGate(UnaryOperator<Gate> change) {
     Gate other = change.apply(gate());
-    return with(summary.withGate(other), fixes.from(other.failOn().lowestToActOn()));
+    return with(summary.withGate(other), fixes.withLowestSeverity(other.failOn().lowestToActOn()));
   }
 
   /** Returns whether something that matters was not analysed. */

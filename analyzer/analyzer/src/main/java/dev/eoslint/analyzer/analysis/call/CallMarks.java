@@ -148,7 +148,10 @@ final class CallMarks {
     return method.declaration().body().isPresent();
   }
 
-  /** Returns what a helper hands out, or the fields that a setter writes, in place of its name. */
+  /**
+   * Returns the text that stands for a helper in a mark: the call whose result it returns, or else
+   * the fields that it assigns. Its name is left out, so that it can be renamed.
+   */
   private String ofHelper(Bound call, MethodSymbol helper, int depth) {
     return call.resultsOf(helper, texts.steps())
         .findFirst()

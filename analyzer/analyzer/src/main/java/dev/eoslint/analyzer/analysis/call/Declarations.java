@@ -73,7 +73,9 @@ final class Declarations {
         .flatMap(owner -> owner.declaredMethods(method -> method.hasAnnotation("Bean")));
   }
 
-  /** Returns a method, or its implementations if it leaves a text to them. */
+  /**
+   * Returns the implementations of an abstract method that returns a string, or else the method.
+   */
   static Stream<MethodSymbol> bodiesOf(MethodSymbol method, TypedExpression call) {
     return method.declaration().body().isEmpty() && method.returnType().is("java.lang.String")
         ? method

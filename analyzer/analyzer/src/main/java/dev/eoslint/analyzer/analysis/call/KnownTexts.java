@@ -228,7 +228,7 @@ final class KnownTexts {
                 }));
   }
 
-  /** Returns what its method appends to a builder of strings. */
+  /** Returns the arguments of all {@code append} calls on a local {@code StringBuilder}. */
   private static List<Bound> appendedTo(LocalSymbol builder, Bound use) {
     if (!builder.declaration().type().simpleName().matches("StringB(?:uilder|uffer)|var")) {
       return List.of();

@@ -70,7 +70,7 @@ final class SuppliedValues {
     return new SuppliedValues().isSupplied(value);
   }
 
-  /** Returns whether they supply this parameter. */
+  /** Returns whether the users of the library supply this parameter. */
   static boolean include(VariableSymbol parameter) {
     return new SuppliedValues().isSupplied(parameter);
   }
