@@ -53,6 +53,10 @@ final class HarmFixes {
           case BUFFERED -> flow.flatMap(this::ofBuffer);
           case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmFixes::ofSkippedOutput);
           case MARKED_EARLY -> ofMark(harm);
+          case SEND_ABORTED ->
+              flow.filter(it -> it.origin().kind() == Flow.Kind.LISTENER)
+                  .map(any ->
+                      "If the failure is final, do not throw; the listener's earlier sends then commit too. Otherwise, send this record from the recoverer that gets the input after the last rollback.");
           case SWALLOWED, SWALLOWED_IN_TRANSACTION -> RetryFixes.of(application).inLoop(harm);
           default -> Optional.empty();
         };

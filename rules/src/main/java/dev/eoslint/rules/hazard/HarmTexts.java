@@ -114,6 +114,13 @@ public final class HarmTexts {
               "The offset of the failed record is committed without its output.",
               "Rethrow so that the transaction is aborted, and then retry its input.",
               FAILS);
+      case SEND_ABORTED ->
+          at(
+              harm,
+              send + " is never committed, because its transaction is always aborted after it.",
+              "Consumers with read_committed never get this record.",
+              "If the failure is final, let the transaction commit; its earlier sends then commit too. Otherwise, send this record after the abort, in a transaction of its own.",
+              "the send");
       case UNPROCESSED ->
           at(
               harm,
@@ -164,7 +171,7 @@ public final class HarmTexts {
               harm,
               send + " may be lost, since a later run of this query skips what is marked as done.",
               "It can be marked as done although the send has failed or has not been made.",
-              "Mark it as done only after the send has succeeded. If that write is a lease that expires, or the record may be given up, suppress this finding.",
+              "If that write is a lease that expires, or the record may be given up, suppress this finding. Otherwise, mark it as done only after the send has succeeded.",
               "marks it as done");
       case MARKED_EARLY ->
           at(
@@ -252,7 +259,7 @@ public final class HarmTexts {
               harm,
               "The record's offset is committed even if this work fails or does not finish.",
               "The record is not redelivered, so the work is never retried.",
-              "Finish it before the offset is committed, and let its exception propagate. If it is only best effort, suppress this finding.",
+              "Finish it before the offset is committed, and let its exception propagate.",
               FAILS);
       case RETRIED_IN_TRANSACTION ->
           at(

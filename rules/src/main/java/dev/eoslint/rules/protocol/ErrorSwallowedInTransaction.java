@@ -13,6 +13,7 @@ import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Rule;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.rules.hazard.IntentFixes;
 import dev.eoslint.rules.hazard.ProvenHarms;
 import dev.eoslint.rules.hazard.RetryFixes;
 import java.util.ArrayList;
@@ -54,7 +55,9 @@ public final class ErrorSwallowedInTransaction implements Rule {
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
-    ProvenHarms harms = new ProvenHarms(application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION);
+    ProvenHarms harms =
+        new ProvenHarms(
+            application, ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION, ProvenHarm.Kind.SEND_ABORTED);
     RetryFixes retries = RetryFixes.of(application);
     List<Problem> problems =
         new ArrayList<>(
@@ -63,7 +66,9 @@ public final class ErrorSwallowedInTransaction implements Rule {
                     application, harm.site()::equals, retries.inLoop(harm).orElse(RETHROW))
                     .stream()));
     // A transaction without consumed input has no harm, but its output is incomplete all the same.
-    problems.addAll(ofProducerCalls(application, handler -> !harms.isAt(handler), RETHROW));
+    ofProducerCalls(application, handler -> !harms.isAt(handler), RETHROW).stream()
+        .map(IntentFixes::ofCatch)
+        .forEach(problems::add);
     return problems;
   }
 

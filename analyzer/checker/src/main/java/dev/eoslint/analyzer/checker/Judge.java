@@ -61,6 +61,7 @@ final class Judge {
   private final Map<String, Run.Insert> inserts = new TreeMap<>();
   private final List<BranchChoices> routes = new ArrayList<>();
   private final Set<List<Visit>> visits = new LinkedHashSet<>();
+  private final AbortedSends abortedSends = new AbortedSends();
   private boolean commits;
   private boolean complete = true;
 
@@ -99,7 +100,8 @@ final class Judge {
         holding,
         retried.open().stream().filter(each -> skipsOf(each.call()).findAny().isEmpty()).toList(),
         refutedChecks(retried),
-        List.copyOf(visits));
+        List.copyOf(visits),
+        abortedSends.neverCommitted());
   }
 
   /** Returns, for each call that no route has shown a guard of, the checks that let it repeat. */
@@ -179,6 +181,7 @@ final class Judge {
 
   void judge(Scenario scenario, Run run) {
     reached.addAll(run.reached());
+    abortedSends.note(run.events());
     noteExamined(scenario, run);
     noteReaction(scenario, run);
     run.doubts().forEach(doubts::putIfAbsent);

@@ -29,6 +29,7 @@ import java.util.Set;
  * @param refutedChecks for each call that a finished record repeats and that nothing is seen to
  *     guard, the lookups and inserts that have let it pass
  * @param visits the calls of databases in each run without faults
+ * @param neverCommitted the sends that the code aborts in some run, and commits in none
  */
 public record Result(
     List<Violation> violations,
@@ -45,7 +46,8 @@ public record Result(
     Set<Site> holding,
     List<Divergence> openRetries,
     Map<Step, Set<Site>> refutedChecks,
-    List<List<Visit>> visits) {
+    List<List<Visit>> visits,
+    List<Step> neverCommitted) {
   /** The attempts of a call, and the waits between them as far as they are known. */
   public record Retries(int attempts, long backOffMillis) {}
 }

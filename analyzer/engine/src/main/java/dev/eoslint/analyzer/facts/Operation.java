@@ -29,9 +29,17 @@ public sealed interface Operation {
    * @param producer who sends it, if that is known
    * @param template the rules of the framework that sends it in the transaction of the thread;
    *     empty for a plain client
+   * @param failsCommit whether each failure of it also fails the commit of its transaction
    */
-  record Send(Value topic, Optional<ClientFact> producer, Optional<Template> template)
-      implements Operation {}
+  record Send(
+      Value topic, Optional<ClientFact> producer, Optional<Template> template, boolean failsCommit)
+      implements Operation {
+
+    /** Creates a send that can fail and leave its transaction usable. */
+    public Send(Value topic, Optional<ClientFact> producer, Optional<Template> template) {
+      this(topic, producer, template, false);
+    }
+  }
 
   /**
    * What holds for a send that a framework makes.

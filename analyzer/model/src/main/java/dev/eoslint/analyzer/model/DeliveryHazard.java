@@ -255,7 +255,9 @@ public sealed interface DeliveryHazard {
        */
       MARKED_UNSENT,
       /** A call of an inbox class has the id of an earlier one for the same record. */
-      SHARED_INBOX_ID
+      SHARED_INBOX_ID,
+      /** The code aborts the transaction of a send each time that it makes that send. */
+      SEND_ABORTED
     }
   }
 

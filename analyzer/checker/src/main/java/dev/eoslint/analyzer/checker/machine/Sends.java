@@ -51,14 +51,7 @@ final class Sends {
       return call.derived();
     }
     Transaction transaction = transactionOf(send, step);
-    // A serializer throws what it likes, and its failure does not mark the transaction.
-    machine.mayThrow(
-        Fault.Kind.THROWS,
-        step,
-        records,
-        transaction == null
-            ? List.of(Exceptions.KAFKA)
-            : List.of(Exceptions.KAFKA, "SerializationException", Exceptions.UNCHECKED));
+    mayThrow(send, step, records, transaction);
     boolean fails =
         machine.strikes(new Fault(Fault.Kind.FAILS_LATER, step, records, ConsumerModel.TIMEOUT));
     boolean written =
@@ -102,6 +95,24 @@ final class Sends {
       case FUTURE -> promise;
       default -> Val.TRUE;
     };
+  }
+
+  /** A serializer throws what it likes, and its failure alone does not mark the transaction. */
+  private void mayThrow(Step.Send send, Step step, int records, @Nullable Transaction transaction) {
+    try {
+      machine.mayThrow(
+          Fault.Kind.THROWS,
+          step,
+          records,
+          transaction == null || send.failsCommit()
+              ? List.of(Exceptions.KAFKA)
+              : List.of(Exceptions.KAFKA, "SerializationException", Exceptions.UNCHECKED));
+    } catch (Thrown thrown) {
+      if (transaction != null && send.failsCommit()) {
+        transaction.doomed = true;
+      }
+      throw thrown;
+    }
   }
 
   /** The producer runs the callback first, and only logs what that throws. */

@@ -121,8 +121,16 @@ public record Step(Site site, List<CallStep> path, String name, boolean lazy, Ac
    * Sends a record.
    *
    * @param topic for people; empty if it is not known
+   * @param failsCommit whether its transaction cannot commit after it has thrown
    */
-  public record Send(String topic, Binding binding, Completion completion) implements Action {}
+  public record Send(String topic, Binding binding, Completion completion, boolean failsCommit)
+      implements Action {
+
+    /** Creates a send that can throw and leave its transaction usable. */
+    public Send(String topic, Binding binding, Completion completion) {
+      this(topic, binding, completion, false);
+    }
+  }
 
   /** The transaction that a send takes part in. */
   public enum Binding {

@@ -91,7 +91,7 @@ final class SpringApplication implements DialectSession {
         deliveries.semantics(),
         new BoundFactories(beans, boot, producers, module.facts()),
         containers,
-        new SpringKafkaSemantics(module, beans, producers),
+        new SpringKafkaSemantics(module, beans, producers, serializers),
         new ConfigLookups(module.configurations()),
         new NamedBeans(boot.beanFactory()),
         events,

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.dialect.spring.boot.BootPropertiesSemantics;
 import dev.eoslint.analyzer.dialect.spring.boot.ConfigBuilderSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.FactorySemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
+import dev.eoslint.analyzer.dialect.spring.factory.Serializers;
 import dev.eoslint.analyzer.dialect.spring.listener.ContainerSemantics;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.jdk.ExternalValues;
@@ -27,7 +28,11 @@ final class SpringKafkaSemantics implements ThirdPartySemantics {
   private final ContainerSemantics containers;
   private final List<LibrarySemantics> parts;
 
-  SpringKafkaSemantics(ModuleContext module, SpringBeans beans, ProducerFactories producers) {
+  SpringKafkaSemantics(
+      ModuleContext module,
+      SpringBeans beans,
+      ProducerFactories producers,
+      Serializers serializers) {
     FactCollector facts = module.facts();
     this.configurations = module.configurations();
     this.containers = new ContainerSemantics(facts);
@@ -35,7 +40,7 @@ final class SpringKafkaSemantics implements ThirdPartySemantics {
     this.parts =
         List.of(
             new FactorySemantics(module, beans, producers),
-            new TemplateSemantics(module),
+            new TemplateSemantics(module, serializers),
             containers,
             new AcknowledgmentSemantics(facts),
             properties,

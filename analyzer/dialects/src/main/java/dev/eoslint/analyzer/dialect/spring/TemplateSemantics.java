@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.dialect.spring.delivery.RecovererOffsets;
 import dev.eoslint.analyzer.dialect.spring.delivery.SpringWording;
+import dev.eoslint.analyzer.dialect.spring.factory.Serializers;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
@@ -25,8 +26,10 @@ import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.ScopeFact;
 import dev.eoslint.analyzer.facts.TracedStep;
 import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Copies;
+import dev.eoslint.analyzer.model.KafkaVersions;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.model.UnreadInput;
 import dev.eoslint.analyzer.model.Value;
@@ -46,10 +49,14 @@ final class TemplateSemantics implements LibrarySemantics {
 
   private final FactCollector facts;
   private final Configurations configurations;
+  private final Serializers serializers;
+  private final KafkaVersions versions;
 
   private final Deferred<Operation.Template> rules;
 
-  TemplateSemantics(ModuleContext module) {
+  TemplateSemantics(ModuleContext module, Serializers serializers) {
+    this.serializers = serializers;
+    this.versions = module.versions();
     this.facts = module.facts();
     this.configurations = module.configurations();
     this.rules = new Deferred<>(() -> rulesOf(module));
@@ -188,8 +195,25 @@ final class TemplateSemantics implements LibrarySemantics {
     TracedStep step =
         facts
             .trace()
-            .add(new Operation.Send(send.topic(), factory, Optional.of(rules.get())), invocation);
+            .add(
+                new Operation.Send(
+                    send.topic(),
+                    factory,
+                    Optional.of(rules.get()),
+                    factory.filter(it -> failsCommit(it, invocation)).isPresent()),
+                invocation);
     return invocation.derivedResult().withSources(Set.of(step.id()));
+  }
+
+  /**
+   * Returns whether each failure of a send marks its transaction. Source: {@code
+   * KafkaProducer.doSend}, which since 3.2 leaves that out only for a serializer or partitioner.
+   */
+  private boolean failsCommit(ClientFact factory, Invocation send) {
+    return !factory.identities().isEmpty()
+        && versions.at(send.site()).isMinorOrLater(KafkaVersion.of(3, 2))
+        && factory.settings("partitioner.class").findAny().isEmpty()
+        && serializers.cannotFail(factory, send);
   }
 
   /** Records that a send depends on the unread class that has created its template, if one has. */

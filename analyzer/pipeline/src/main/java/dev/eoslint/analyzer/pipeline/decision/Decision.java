@@ -107,6 +107,7 @@ public final class Decision {
     losses.forEach(
         loss -> byCause.computeIfAbsent(causeOf(loss), any -> new ArrayList<>()).add(loss));
     byCause.values().forEach(same -> report(same, candidateAt(same.get(0).site())));
+    new NeverCommitted(code, search, facts).report();
   }
 
   /**

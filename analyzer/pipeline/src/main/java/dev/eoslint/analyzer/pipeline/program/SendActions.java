@@ -4,17 +4,28 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.checker.program.Step.Binding;
 import dev.eoslint.analyzer.checker.program.Step.Completion;
 import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
+import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.Transactions;
+import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
+import dev.eoslint.analyzer.ir.TreeWalk;
+import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
+import dev.eoslint.analyzer.knowledge.names.BeanProperties;
+import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
 import dev.eoslint.analyzer.pipeline.program.CallActions.Meaning;
+import dev.eoslint.analyzer.symbols.MethodSymbol;
+import dev.eoslint.analyzer.symbols.TypedExpression;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Describes a Kafka send as a step for the model checker: which transaction it joins, and how the
@@ -57,8 +68,53 @@ record SendActions(FlowCode code, Trace trace, Programs.Role role) {
     return new Meaning(
         name,
         new Step.Send(
-            topic, bound ? Binding.THREAD : Binding.NONE, completion(event.site(), call, events)),
+            topic,
+            bound ? Binding.THREAD : Binding.NONE,
+            completion(event.site(), call, events),
+            send.failsCommit() && isAloneInTry(event)),
         Optional.of(event));
+  }
+
+  /**
+   * Returns whether a {@code try} around a send holds no other call that is likely to throw. The
+   * search lets no computation fail, so the failure of a send stands for that of such a call.
+   */
+  private static boolean isAloneInTry(Event send) {
+    List<Site> way =
+        Stream.concat(send.frame().path().stream().map(CallStep::site), Stream.of(send.site()))
+            .toList();
+    List<Statement> guarded = new ArrayList<>();
+    for (Site call : way) {
+      Optional<MethodSymbol> method = Syntax.methodAround(call, send.frame());
+      if (guarded.isEmpty()) {
+        method.stream()
+            .flatMap(it -> it.find(Statement.Try.class))
+            .map(Statement.Try::body)
+            .filter(body -> body.site().contains(call))
+            .forEach(guarded::add);
+      } else {
+        method.flatMap(it -> it.declaration().body()).ifPresent(guarded::add);
+      }
+    }
+    return !guarded.isEmpty()
+        && guarded.stream()
+            .flatMap(code -> TreeWalk.find(Expression.Call.class, code))
+            .allMatch(call ->
+                way.contains(call.site())
+                    || call.name().equals("send")
+                    || ReportingMethods.contains(call.name())
+                    || onlyReads(Syntax.typed(call, send.frame())));
+  }
+
+  /**
+   * Returns whether a call has no arguments, and is a getter or runs none of the project's code.
+   */
+  private static boolean onlyReads(TypedExpression call) {
+    return call.arguments().findAny().isEmpty()
+        && call.ownCallees().stream()
+            .allMatch(it ->
+                it.declaration().isGenerated()
+                    || BeanProperties.ofGetter(it.declaration().name()).isPresent());
   }
 
   private Completion completion(Site site, Optional<Call> call, List<Event> events) {

@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Tells whether a producer factory can write what a consumer has read.
+ * Tells whether a producer factory can write what a consumer has read, or what a send passes.
  *
  * <p>Source: {@code KafkaProperties} of Spring Boot, whose default is the format {@code String},
  * and the constructors of the factories, whose serializers replace those of the settings.
@@ -34,6 +35,10 @@ public final class Serializers implements CallObserver {
   /** The formats whose serializers throw for an object of any other class. */
   private static final Set<String> OF_ONE_CLASS =
       Set.of("String", "ByteArray", "ByteBuffer", "Bytes", "Long", "Integer", "UUID");
+
+  /** The formats that take every object of one class, and that class. */
+  private static final Map<String, String> VERBATIM =
+      Map.of("String", "String", "ByteArray", "byte[]");
 
   private final ModuleContext module;
   private final SpringBeans beans;
@@ -67,6 +72,32 @@ public final class Serializers implements CallObserver {
   public Answer writeBack(ClientFact producer, ClientFact consumer) {
     return Answer.ofAll(
         PARTS.stream().map(part -> compare(formatOf(producer, part), formatOf(consumer, part))));
+  }
+
+  /**
+   * Returns whether {@code producer} writes keys and values as they are, and {@code send} only
+   * passes it such data, so that no serializer can throw. A {@code Message} is converted first.
+   */
+  public boolean cannotFail(ClientFact producer, Invocation send) {
+    List<JavaType> declared =
+        Syntax.receiverAt(send.site(), send.frame())
+            .flatMap(template -> Syntax.typed(template, send.frame()).likelyType())
+            .map(JavaType::arguments)
+            .orElse(List.of());
+    Optional<JavaType> passed =
+        Syntax.argumentsAt(send.site(), send.frame())
+            .reduce((_, last) -> last)
+            .flatMap(last -> Syntax.typed(last, send.frame()).likelyType());
+    return declared.size() == 2
+        && passed.filter(type -> type.simpleName().endsWith("Message")).isEmpty()
+        && isVerbatim(producer, "key", declared.getFirst())
+        && Stream.concat(Stream.of(declared.getLast()), passed.stream())
+            .anyMatch(type -> isVerbatim(producer, "value", type));
+  }
+
+  private boolean isVerbatim(ClientFact producer, String part, JavaType data) {
+    String format = data.simpleName() + "[]".repeat(data.arrayDepth());
+    return formatOf(producer, part).map(VERBATIM::get).equals(Optional.of(format));
   }
 
   private static Answer compare(Optional<String> written, Optional<String> read) {
