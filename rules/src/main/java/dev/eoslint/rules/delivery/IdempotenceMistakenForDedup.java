@@ -78,9 +78,7 @@ public final class IdempotenceMistakenForDedup implements Rule {
             "Idempotence only deduplicates retries within one producer, so the record can be"
                 + " written twice.")
         .withFix(
-            "Report the failure instead of sending again, and let the first producer retry longer"
-                + " by raising delivery.timeout.ms. If consumers deduplicate on an id in the record,"
-                + " suppress this finding.")
+            "If consumers deduplicate on an id in the record, suppress this finding. Otherwise, report the failure instead of sending again, and let the first producer retry longer by raising delivery.timeout.ms.")
         .withRelated(resend.first(), "sends the record first")
         .withRelated(resend.handler(), "handles the failure")
         .withRelated(setting.site(), "turns idempotence on")

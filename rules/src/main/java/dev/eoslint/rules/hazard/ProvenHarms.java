@@ -93,6 +93,7 @@ public final class ProvenHarms {
         problems.stream()
             .map(problem -> afterRemoval(problem.site(), retries).orElse(problem))
             .map(this::withEvidence)
+            .map(this::withIntent)
             .map(this::withChoices)
             .toList());
   }
@@ -107,6 +108,14 @@ public final class ProvenHarms {
         .filter(harm -> harm.site().equals(site))
         .findFirst()
         .flatMap(fixes::afterRemoval);
+  }
+
+  private Problem withIntent(Problem problem) {
+    return harms.stream()
+        .filter(harm -> harm.site().equals(problem.site()))
+        .findFirst()
+        .map(harm -> new IntentFixes(application).addTo(problem, harm))
+        .orElse(problem);
   }
 
   /** Returns a problem with the choices of the most certain of its harms. */

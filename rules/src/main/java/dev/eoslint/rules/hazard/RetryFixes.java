@@ -28,7 +28,7 @@ public record RetryFixes(List<RetryContext> contexts) {
             .flatMap(context -> context.handlersInLoops().stream())
             .anyMatch(swallowed.site()::contains)
         ? Optional.of(
-            "Send the failed element to a topic from which it is retried alone, and go on with the loop. Retrying the whole record would repeat the call for the earlier elements.")
+            "Send the failed element to a topic from which it is retried alone, since a retry of the whole record would repeat the call for the earlier elements.")
         : Optional.empty();
   }
 

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -48,6 +49,9 @@ public final class GroupIdMissing implements Rule {
 
   private static final KafkaVersion FIRST_TO_REJECT_BLANK = KafkaVersion.of(4, 0);
 
+  private static final String UNLESS_BROADCAST =
+      "If every instance needs every record, as for a cache, suppress this finding: a fixed group gives each record to one instance. Otherwise, ";
+
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
@@ -78,23 +82,26 @@ public final class GroupIdMissing implements Rule {
     return problems;
   }
 
-  /** A group of its own is how a consumer sees every record, but no transaction needs that. */
   private static Problem random(Setting group) {
     return Problem.at(
             group.site(),
             "The consumer of a transactional pipeline joins a new group at each start.")
         .withWhy(
             "The offsets that its transactions commit are never used again, so a restart skips or repeats records.")
-        .withFix("Set %s to a name that stays the same.".formatted(group.spelling()))
+        .withFix(
+            UNLESS_BROADCAST + "set %s to a name that stays the same.".formatted(group.spelling()))
         .withSeverity(Severity.WARNING);
   }
 
   private static Problem anonymous(DeliveryHazard.AnonymousGroup listener) {
-    return new HazardText(
-            "Listener has no consumer group, so it joins a new one at each start.",
-            "It keeps no offsets across restarts, so it skips or repeats records, and each instance processes every record.",
-            "Give the listener a consumer group.")
-        .at(listener)
+    Problem problem =
+        new HazardText(
+                "Listener has no consumer group, so it joins a new one at each start.",
+                "It keeps no offsets across restarts, so it skips or repeats records, and each instance processes every record.",
+                "Give the listener a consumer group.")
+            .at(listener);
+    return problem
+        .withFix(UNLESS_BROADCAST + Words.decapitalized(problem.fix()))
         .withSeverity(Severity.WARNING)
         .withRelated(listener.processing(), "processes the record");
   }

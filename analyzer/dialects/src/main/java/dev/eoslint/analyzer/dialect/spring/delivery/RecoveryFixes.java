@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Precondition;
+import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Precondition.Need;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.JavaProject;
@@ -67,17 +68,17 @@ final class RecoveryFixes {
 
   /** Returns the words for the container's listener. */
   Wording wording() {
-    Explanation replace = replace("Replace", "Remove");
+    Explanation replace =
+        deadLetters("Replace" + currentHandler() + " with", "Remove" + currentHandler());
     return SpringWording.LISTENER
         .with(
             Mistake.SWALLOWED_FAILURE,
-            rethrow("Rethrow the exception without acknowledging", /* abort= */ false)
+            rethrow(/* abort= */ false)
                 .withWhy(
                     "The container moves on to the next record, whether or not this one was acknowledged."))
         .with(
             Mistake.SWALLOWED_FAILURE_IN_TRANSACTION,
-            rethrow("Rethrow the exception", /* abort= */ true)
-                .withMessage("Listener swallows a failure" + COMMITS))
+            rethrow(/* abort= */ true).withMessage("Listener swallows a failure" + COMMITS))
         .with(
             Mistake.HANDLED_FAILURE_IN_TRANSACTION,
             replace.withMessage("Error handler takes the failed record" + COMMITS))
@@ -120,25 +121,32 @@ final class RecoveryFixes {
 
   /**
    * Returns the fix for a swallowed failure. It also covers the handler that then gets the
-   * exception, which would otherwise be the next finding.
+   * exception, which would otherwise be the next finding. It has no code, since the author may mean
+   * to go on.
    *
    * @param abort whether the failure has to roll back the listener's sends
    */
-  private Explanation rethrow(String action, boolean abort) {
-    if (!handlers.any()) {
-      return deadLetters(
-          action
-              + (container.configuredByBoot()
-                  ? ", and declare"
-                  : ", and give the container factory"),
-          action);
-    }
-    return handlers
+  private Explanation rethrow(boolean abort) {
+    boolean unfit =
+        handlers
             .described()
             .filter(it -> !keepsRecord(it) || (abort && !it.afterRollback()))
-            .isPresent()
-        ? replace(action + ", and replace", action + ", and remove")
-        : Explanation.ofFix(action + ", so that the container's error handling gets it.");
+            .isPresent();
+    String end = abort ? "." : ", and do not acknowledge.";
+    if (handlers.any() && !unfit) {
+      return Explanation.ofFix("Rethrow to the container's error handling" + end);
+    } else if (container.transactional() && container.takesSingleRecords() == Answer.FAILS) {
+      return Explanation.ofFix(
+          "Rethrow so that the batch is retried, %sand send a record that can never succeed to a dead-letter topic."
+              .formatted(unfit ? "remove" + currentHandler() + ", " : ""));
+    }
+    boolean tooOld = !container.transactional() && isBefore(DEFAULT_ERROR_HANDLER);
+    return Explanation.ofFix(
+        "Rethrow to %s with a back-off and dead letters%s%s"
+            .formatted(
+                tooOld ? "an error handler" : handlerName(),
+                unfit ? ", in place of" + currentHandler() : "",
+                end));
   }
 
   static boolean keepsRecord(Delivery.ErrorHandler handler) {
@@ -146,16 +154,13 @@ final class RecoveryFixes {
         || handler.means() == FailureHandler.RETRY_TOPIC;
   }
 
-  private Explanation replace(String replace, String remove) {
-    String handler;
+  private String currentHandler() {
     if (handlers.usesRetryTopics()) {
-      handler = " the retry topics";
-    } else if (handlers.described().filter(Delivery.ErrorHandler::afterRollback).isPresent()) {
-      handler = " the processor";
-    } else {
-      handler = " the error handler";
+      return " the retry topics";
     }
-    return deadLetters(replace + handler + " with", remove + handler);
+    return handlers.described().filter(Delivery.ErrorHandler::afterRollback).isPresent()
+        ? " the processor"
+        : " the error handler";
   }
 
   /**

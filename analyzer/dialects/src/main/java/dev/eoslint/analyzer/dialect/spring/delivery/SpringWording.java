@@ -10,8 +10,7 @@ public final class SpringWording {
       "Call acknowledge() only after the record has been processed.";
   private static final Explanation STAY_ON_THREAD =
       Explanation.ofFix(
-          "Process the record on the listener thread, and raise the container's concurrency for"
-              + " throughput.");
+          "Process the record on the listener thread, and raise concurrency for throughput.");
 
   /** For {@code @KafkaListener} methods; {@link RecoveryFixes} adds the words on failures. */
   static final Wording LISTENER =
