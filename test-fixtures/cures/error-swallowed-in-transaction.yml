@@ -71,7 +71,7 @@
 
 - name: rethrows to a processor
   fixture: listener-logs
-  advice: 'Rethrow the exception, and declare a DefaultAfterRollbackProcessor<Object, Object> bean'
+  advice: 'rethrow to a DefaultAfterRollbackProcessor<Object, Object> bean'
   edits:
     - {file: Returns.java, old: 'failed", e);', new: 'failed", e); throw e;'}
     - file: src/main/java/example/library/Setup.java
@@ -93,7 +93,7 @@
 
 - name: adds a processor without rethrowing
   fixture: listener-logs
-  advice: 'Rethrow the exception, and declare a DefaultAfterRollbackProcessor<Object, Object> bean'
+  advice: 'rethrow to a DefaultAfterRollbackProcessor<Object, Object> bean'
   stays: true
   edits:
     - file: src/main/java/example/library/Setup.java
@@ -115,13 +115,13 @@
 
 - name: rethrows
   fixture: catch-in-lambda
-  advice: 'Rethrow so that'
+  advice: 'rethrow so that'
   edits:
     - {file: TrapCounts.java, old: '// Some traps are broken.', new: 'throw ignored;'}
 
 - name: sends a dead letter
   fixture: catch-in-lambda
-  advice: 'Rethrow so that'
+  advice: 'rethrow so that'
   edits:
     - file: TrapCounts.java
       old: '// Some traps are broken.'
@@ -129,7 +129,7 @@
 
 - name: logs the failure
   fixture: catch-in-lambda
-  advice: 'Rethrow so that'
+  advice: 'rethrow so that'
   stays: true
   edits:
     - {file: TrapCounts.java, old: '// Some traps are broken.', new: 'ignored.printStackTrace();'}

@@ -2,7 +2,9 @@ package dev.eoslint.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.fixtures.FixtureResult;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -51,18 +54,24 @@ final class CuresTest {
                 ? pageOf(it.rule())
                 : it.fix() + " " + it.fixDetails().snippet().map(code -> code.text()).orElse(""))
         .as("the advice before the edit")
-        .anyMatch(advice -> advice.contains(cure.advice()));
+        .anyMatch(advice ->
+            advice.contains(cure.advice()) || advice.contains(Words.decapitalized(cure.advice())));
     Set<String> others =
         before.stream()
             .map(Finding::rule)
             .filter(rule -> !rule.equals(cure.rule()))
             .collect(Collectors.toSet());
 
+    boolean failedByDefault =
+        before.stream().anyMatch(it -> it.rule().equals(cure.rule()) && !it.lowered());
+
     cure.applyTo(project);
 
     List<String> left =
         failingIn(FixtureResult.of(project.result())).stream()
             .filter(it -> !others.contains(it.rule()))
+            // Half a cure must not turn a default build green.
+            .filter(it -> !(cure.stays() && failedByDefault && it.lowered()))
             .map(it -> it.rule() + ": " + it.message() + " " + it.fix())
             .toList();
     if (cure.stays()) {
@@ -76,10 +85,16 @@ final class CuresTest {
     return Files.readString(Path.of("../rules/src/main/resources/dev/eoslint/rules", rule + ".md"));
   }
 
+  /** Returns the findings that fail a default build, and the advisory ones. */
   private static List<Finding> failingIn(FixtureResult result) {
     assertThat(result.failures()).as("files that do not parse").isEmpty();
     return result.findings().stream()
-        .filter(it -> it.severity() != Severity.INFO && !it.rule().equals("not-checked"))
+        .filter(it -> it.severity() != Severity.INFO || isAdvisory(it))
+        .filter(it -> !it.rule().equals("not-checked"))
         .toList();
+  }
+
+  private static boolean isAdvisory(Finding finding) {
+    return finding.lowered() && finding.evidence().equals(Optional.of(EvidenceClass.ADVISORY));
   }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The handler that a finding gives fits the container, or the finding gives no code. */
 final class DeadLetterAdviceTest {
@@ -21,12 +22,14 @@ final class DeadLetterAdviceTest {
   private static final String SERVERS = "spring.kafka.bootstrap-servers=kafka:9092";
   private static final String LISTENER =
       """
-      @KafkaListener(topics = "in") public void on(%s value) {
-        try { kafka.send("out", value.toString()).get(); } catch (Exception e) { /* ignored */ }
+      @KafkaListener(topics = "in") public void on(%s value) throws Exception {
+        kafka.send("out", value.toString()).get();
       }
       """;
   private static final String SHARED_TEMPLATE =
       "@Bean KafkaTemplate<String, String> kafka(ProducerFactory<String, String> all) { return new KafkaTemplate<>(all); }\n";
+  private static final String HANDLER =
+      "@Bean DefaultErrorHandler handler() { return new DefaultErrorHandler(); }";
   private static final String BYTES_TEMPLATE =
       """
       @Bean @Primary KafkaTemplate<byte[], byte[]> bytes() {
@@ -56,7 +59,7 @@ final class DeadLetterAdviceTest {
   })
   void processorNeedsSingleRecords(String type, String mode, Answer answer) throws IOException {
     Finding finding =
-        service(type, "", PREFIX, "spring.kafka.listener.type=" + mode).finding(SWALLOWED);
+        service(type, HANDLER, PREFIX, "spring.kafka.listener.type=" + mode).finding(SKIPPED);
 
     assertAnswer(finding, Precondition.SINGLE_RECORDS, answer);
     assertThat(finding.fix().contains("DefaultAfterRollbackProcessor"))
@@ -67,7 +70,11 @@ final class DeadLetterAdviceTest {
   void rethrownBatchNeedsNoProcessor() throws IOException {
     AdvisedService service =
         service("List<String>", "", PREFIX, "spring.kafka.listener.type=batch");
-    assertThat(service.finding(SWALLOWED).fix()).startsWith("Rethrow the exception, so that");
+    String send = "kafka.send(\"out\", value.toString()).get();";
+    String caught =
+        "try { kafka.send(\"out\", value.get(0).substring(1)).get(); } catch (Exception e) { /* ignored */ }";
+    service.project().replace(FixProject.RELAY, send, caught);
+    assertThat(service.finding(SWALLOWED).fix()).contains("rethrow so that the batch is retried");
 
     service.project().replace(FixProject.RELAY, "/* ignored */", "throw new RuntimeException(e);");
 
@@ -95,7 +102,7 @@ final class DeadLetterAdviceTest {
                 "spring.kafka.consumer.value-deserializer=" + reader,
                 "spring.kafka.consumer.properties.spring.deserializer.value.delegate.class=x.JsonDeserializer",
                 "spring.kafka.producer.value-serializer=" + writer)
-            .finding(SWALLOWED);
+            .finding(SKIPPED);
 
     assertAnswer(finding, Precondition.TEMPLATE_SERIALIZES_INPUT, answer);
   }
@@ -110,7 +117,7 @@ final class DeadLetterAdviceTest {
         }
         """;
 
-    Finding finding = service("Object", consumers, SERVERS).finding(SKIPPED);
+    Finding finding = service("Object", consumers + HANDLER, SERVERS).finding(SKIPPED);
 
     assertAnswer(finding, Precondition.TEMPLATE_SERIALIZES_INPUT, Answer.FAILS);
     assertThat(finding.fix()).contains("serializers");
@@ -124,17 +131,21 @@ final class DeadLetterAdviceTest {
   })
   void templateMustReachTheBrokers(String first, String second, Answer answer) throws IOException {
     assertAnswer(
-        service("String", "", first, second).finding(SKIPPED),
+        service("String", HANDLER, first, second).finding(SKIPPED),
         Precondition.TEMPLATE_REACHES_BROKERS,
         answer);
   }
 
   @ParameterizedTest
-  @CsvSource({"true, " + SWALLOWED, "false, " + SKIPPED})
-  void namesTheTemplateThatFits(boolean transactional, String rule) throws IOException {
+  @ValueSource(booleans = {true, false})
+  void namesTheTemplateThatFits(boolean transactional) throws IOException {
     Finding finding =
-        service("String", BYTES_TEMPLATE + SHARED_TEMPLATE, SERVERS, transactional ? PREFIX : "")
-            .finding(rule);
+        service(
+                "String",
+                BYTES_TEMPLATE + SHARED_TEMPLATE + (transactional ? "" : HANDLER),
+                SERVERS,
+                transactional ? PREFIX : "")
+            .finding(SKIPPED);
 
     assertThat(codeOf(finding)).contains("@Qualifier(\"kafka\") KafkaTemplate<?, ?> kafka");
     assertThat(finding.fix()).doesNotContain("assumes");
@@ -142,7 +153,7 @@ final class DeadLetterAdviceTest {
 
   @Test
   void buildsTemplateOnTheManagerIfNoBeanIsTransactional() throws IOException {
-    Finding finding = service("String", BYTES_TEMPLATE, SERVERS, PREFIX).finding(SWALLOWED);
+    Finding finding = service("String", BYTES_TEMPLATE, SERVERS, PREFIX).finding(SKIPPED);
 
     assertThat(codeOf(finding)).contains("new KafkaTemplate<>(manager.getProducerFactory())");
   }
@@ -157,14 +168,14 @@ final class DeadLetterAdviceTest {
     String beans = FACTORY + SHARED_TEMPLATE.replace("new KafkaTemplate<>(all)", template);
 
     assertAnswer(
-        service("String", beans, PREFIX).finding(SWALLOWED),
+        service("String", beans, PREFIX).finding(SKIPPED),
         Precondition.TEMPLATE_ON_CONTAINER_FACTORY,
         answer);
   }
 
   @Test
   void codeForOwnFactoryAvoidsItsVariables() throws IOException {
-    assertThat(codeOf(service("String", FACTORY, PREFIX).finding(SWALLOWED)))
+    assertThat(codeOf(service("String", FACTORY, PREFIX).finding(SKIPPED)))
         .contains("(failed, consumer2, cause) ->", "(tx2 ->", "consumer2.groupMetadata()");
   }
 

@@ -32,7 +32,7 @@ final class SpringSnippetsTest {
   private static final String LISTENER =
       "@KafkaListener(topics = \"in\") public void on(String id) { publish(\"out\", id); }\n";
   private static final String CATCH =
-      "try { " + SEND + ".get(); } catch (Exception e) { /* ignored */ }";
+      "try { kafka.send(topic, id.substring(1)).get(); } catch (Exception e) { /* ignored */ }";
   private static final String FACTORY =
       """
       @Bean ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
@@ -176,7 +176,7 @@ final class SpringSnippetsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  @CsvSource({"true, true", "true, false", "false, true"})
   void rethrownFailureIsNotDroppedByTheDefaultHandler(boolean transactional, boolean ownFactory)
       throws IOException {
     write(LISTENER, CATCH);
@@ -187,12 +187,24 @@ final class SpringSnippetsTest {
       insert("beans", FACTORY);
       insert("setters", transactional ? SET_MANAGER : "");
     }
-    String code = transactional ? processorOf(SWALLOWED) : codeOf(SKIPPED);
-
     insert("ignored", "throw new IllegalStateException(e);");
+    String code = transactional ? processorOf(SKIPPED) : codeOf(SKIPPED);
+
     insert(
         ownFactory ? "setters" : "beans",
         code.replace("<factory>", "factory").replace("<template>", "template"));
+
+    assertThat(project.failing()).isEmpty();
+    assertThat(project.rules()).doesNotContain(SKIPPED, UNCOMMITTED);
+  }
+
+  @Test
+  void printedErrorHandlerReplacesOneThatDropsRecords() throws IOException {
+    String dropping = "@Bean DefaultErrorHandler handler() { return new DefaultErrorHandler(); }";
+    write(LISTENER + dropping, SEND + ".get();");
+    project.replace(FixProject.PROPERTIES, PREFIX, "");
+
+    project.replace(FixProject.RELAY, dropping, codeOf(SKIPPED));
 
     assertThat(project.failing()).isEmpty();
     assertThat(project.rules()).doesNotContain(SKIPPED, UNCOMMITTED);
@@ -206,7 +218,8 @@ final class SpringSnippetsTest {
         "@Bean DefaultErrorHandler handler(KafkaTemplate<?, ?> kafka) { return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(kafka)); }");
 
     assertThat(project.adviceOf(SWALLOWED))
-        .startsWith("Rethrow the exception, and replace the error handler");
+        .containsSubsequence(
+            "rethrow to a DefaultAfterRollbackProcessor", "in place of the error handler");
   }
 
   @ParameterizedTest

@@ -29,8 +29,8 @@ import java.util.List;
     title = "Non-transactional send inside a transaction",
     since = "0.1.0",
     severity = Severity.WARNING,
-    infoIf = "a framework's send goes to a topic that is named for logs, metrics or traces",
-    evidence = EvidenceClass.ADVISORY,
+    infoIf =
+        "a framework's send goes to a topic that is named for logs, metrics or traces, or the producer has no transactions and the run is not strict",
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions"})
 @Needs
@@ -53,10 +53,11 @@ public final class ForeignProducerInTransaction implements Rule {
                   .addTo(problem(send, scope)))
           .forEach(problems::add);
     }
-    SendProblems.stray(
-            application,
-            DeliveryHazard.StraySend.Reason.PLAIN_PRODUCER,
-            DeliveryHazard.StraySend.Reason.NESTED_TRANSACTION)
+    SendProblems.stray(application, DeliveryHazard.StraySend.Reason.PLAIN_PRODUCER)
+        .forEach(problems::add);
+    problems.replaceAll(problem -> problem.withEvidence(EvidenceClass.ADVISORY));
+    // Output in a second transaction commits without its offsets, as if there were no first one.
+    SendProblems.stray(application, DeliveryHazard.StraySend.Reason.NESTED_TRANSACTION)
         .forEach(problems::add);
     return problems;
   }

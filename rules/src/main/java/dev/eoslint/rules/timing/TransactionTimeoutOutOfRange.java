@@ -1,6 +1,5 @@
 package dev.eoslint.rules.timing;
 
-import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -30,7 +29,6 @@ import java.util.stream.Stream;
     warningIf =
         "the timeout only exceeds the brokers' default limit, or the value is only a placeholder's default",
     infoIf = "both reasons for a warning hold",
-    evidence = EvidenceClass.ADVISORY,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts"})
 @Needs

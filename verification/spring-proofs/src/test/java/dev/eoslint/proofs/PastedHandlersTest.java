@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -53,6 +54,9 @@ final class PastedHandlersTest {
       }
       """;
 
+  private static final String DROPPING_HANDLER =
+      "@Bean DefaultErrorHandler dropping() { return new DefaultErrorHandler(); }\n";
+
   private static final String BYTES_TEMPLATE =
       """
       @Bean @Primary
@@ -100,7 +104,7 @@ final class PastedHandlersTest {
   void processorWithTheOnlyTemplate(BootRelease boot) throws Exception {
     create(boot, "").transactional();
 
-    rethrowAndDeclare(service.codeOf(SWALLOWED));
+    insert("beans", quick(codeAfterRethrow()));
 
     assertKeepsBadRecord(boot.isAtLeast("3.0"));
   }
@@ -110,7 +114,7 @@ final class PastedHandlersTest {
   void processorBesidePrimaryTemplateWithoutTransactions(BootRelease boot) throws Exception {
     create(boot, TWO_TEMPLATES).transactional();
 
-    rethrowAndDeclare(service.codeOf(SWALLOWED));
+    insert("beans", quick(codeAfterRethrow()));
 
     assertKeepsBadRecord(boot.isAtLeast("3.0"));
   }
@@ -129,7 +133,7 @@ final class PastedHandlersTest {
         }\
         """);
 
-    rethrowAndDeclare(service.codeOf(SWALLOWED));
+    insert("beans", quick(codeAfterRethrow()));
 
     assertKeepsBadRecord(boot.isAtLeast("3.0"));
   }
@@ -144,7 +148,7 @@ final class PastedHandlersTest {
         "factory.getContainerProperties().set%sTransactionManager(recoverer);"
             .formatted(boot.isAtLeast("3.3") ? "KafkaAware" : ""));
 
-    rethrowAndSet(service.codeOf(SWALLOWED));
+    setOnFactory(codeAfterRethrow());
 
     assertKeepsBadRecord(boot.isAtLeast("3.0"));
   }
@@ -162,10 +166,10 @@ final class PastedHandlersTest {
         """
             .formatted(function);
     create(boot, handler).transactional();
-    String code = service.codeOf(SWALLOWED);
+    String code = codeAfterRethrow();
 
     service.replace("Wiring", handler, "");
-    rethrowAndDeclare(code.replace("<your recoverer>", function));
+    insert("beans", quick(code.replace("<your recoverer>", function)));
 
     assertKeepsBadRecord(boot.isAtLeast("3.0"));
   }
@@ -200,9 +204,9 @@ final class PastedHandlersTest {
   @ParameterizedTest
   @FieldSource("ALL")
   void errorHandlerBesideTemplateOfOtherTypes(BootRelease boot) throws Exception {
-    create(boot, TWO_TEMPLATES);
+    create(boot, TWO_TEMPLATES + DROPPING_HANDLER);
 
-    rethrowAndDeclare(service.codeOf(SKIPPED));
+    service.replace("Wiring", DROPPING_HANDLER, quick(codeAfterRethrow()));
 
     assertKeepsBadRecord(/* commitsOffset= */ true);
   }
@@ -212,7 +216,7 @@ final class PastedHandlersTest {
   void errorHandlerOnOwnFactory(BootRelease boot) throws Exception {
     create(boot, TWO_TEMPLATES + FACTORY);
 
-    rethrowAndSet(service.codeOf(SKIPPED));
+    setOnFactory(codeAfterRethrow());
 
     assertKeepsBadRecord(/* commitsOffset= */ true);
   }
@@ -220,17 +224,17 @@ final class PastedHandlersTest {
   @ParameterizedTest
   @FieldSource("ALL")
   void errorHandlerOfBatchListener(BootRelease boot) throws Exception {
-    create(boot, "").with("spring.kafka.listener.type=batch");
+    create(boot, DROPPING_HANDLER).with("spring.kafka.listener.type=batch");
     service.replace("Relay", "relay(String value)", "relay(List<String> values)");
     service.replace("Relay", "try {", "for (String value : values) try {");
-    String code = service.codeOf(SKIPPED);
+    String code = codeAfterRethrow();
     assertThat(code).contains("Throw BatchListenerFailedException");
 
     service.replace(
         "Relay",
-        "/* rethrow */",
+        "throw e;",
         "throw new org.springframework.kafka.listener.BatchListenerFailedException(\"Not sent\", e, values.indexOf(value));");
-    insert("beans", quick(code));
+    service.replace("Wiring", DROPPING_HANDLER, quick(code));
 
     assertKeepsBadRecord(/* commitsOffset= */ true);
   }
@@ -317,13 +321,15 @@ final class PastedHandlersTest {
     return service;
   }
 
-  private void rethrowAndDeclare(String code) {
+  /**
+   * Lets the listener's failures out, and returns the code for the handling that then drops them.
+   */
+  private String codeAfterRethrow() throws IOException {
     service.replace("Relay", "/* rethrow */", "throw e;");
-    insert("beans", quick(code));
+    return service.codeOf(SKIPPED);
   }
 
-  private void rethrowAndSet(String code) {
-    service.replace("Relay", "/* rethrow */", "throw e;");
+  private void setOnFactory(String code) {
     insert("parameters", find("The template is the bean (.*)", code) + " template,");
     insert(
         "setters", quick(code).replace("<factory>", "factory").replace("<template>", "template"));
