@@ -50,7 +50,7 @@ record ConditionTrials(ScenarioRunner runner, BooleanSupplier withinBudget) {
     if (harm.blame().cause() == Cause.REDELIVERED && harm.step().action() instanceof Step.Send) {
       // Outside a transaction, no condition keeps a crash from repeating a send.
       return unknown;
-    } else if (runner.isTask() && mayBeInBatch(harm)) {
+    } else if (restsOnGuessedRetry(harm, run) || (runner.isTask() && mayBeInBatch(harm))) {
       return Optional.of(harm.step().site());
     }
     return unknown
@@ -176,5 +176,12 @@ record ConditionTrials(ScenarioRunner runner, BooleanSupplier withinBudget) {
             .harms(other)
             .any(same ->
                 same.step().equals(harm.step()) && same.blame().cause() == harm.blame().cause());
+  }
+
+  /** Returns whether a second copy is only sent if a policy that is not known retries. */
+  private static boolean restsOnGuessedRetry(Harm harm, Run run) {
+    Cause cause = harm.blame().cause();
+    return run.shows(Run.Trait.GUESSES_RETRY)
+        && (cause == Cause.RETRIED_IN_TRANSACTION || cause == Cause.RECOMMITTED);
   }
 }

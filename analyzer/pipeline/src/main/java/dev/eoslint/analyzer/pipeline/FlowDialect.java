@@ -74,7 +74,7 @@ public final class FlowDialect implements Dialect {
             unseen,
             commands,
             unread);
-    RetryProxies retries = new RetryProxies(facts);
+    RetryProxies retries = new RetryProxies(module);
     facts.flows().adviseWith(retries);
     Attachments attachments =
         new Attachments(

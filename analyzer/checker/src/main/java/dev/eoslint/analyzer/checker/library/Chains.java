@@ -91,7 +91,11 @@ final class Chains {
       case "await" -> Values.await(source, call.host());
       case "onItem", "select" -> operator(selected(method), source, call);
       case "retry" ->
-          Recoveries.retry(source, method.equals("atMost") ? call.argument(0) : Val.NULL);
+          Recoveries.retry(
+              source,
+              method.equals("atMost") ? call.argument(0) : Val.NULL,
+              group.opening().arguments().isEmpty() && !Operands.hasFunction(call),
+              call.host());
       case "onFailure" ->
           Recoveries.onFailure(
               source,

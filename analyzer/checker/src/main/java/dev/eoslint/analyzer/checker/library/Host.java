@@ -95,6 +95,9 @@ public interface Host {
   /** Says that the result of the run rests on a call whose meaning is not known. */
   void doubts(Op.Call call);
 
+  /** Says that a failure is retried under a policy that may exclude it. */
+  default void guessesRetry() {}
+
   /** Returns whether a list has one element however long it is, as the rows of a sender have. */
   default boolean oneStandsForMany() {
     return false;

@@ -65,11 +65,9 @@ final class Recoveries {
               call,
               failure -> failAfter(() -> Operands.apply(call, last, failure), failure));
       case RETRY ->
-          retry(
-              source,
-              call.argument(0) instanceof Sources.Retries retries
-                  ? retries.count()
-                  : call.argument(0));
+          call.argument(0) instanceof Sources.Retries retries
+              ? retry(source, retries.count(), !retries.filtered(), call.host())
+              : retry(source, call.argument(0), call.method().equals("retry"), call.host());
       case FINALLY, AFTER_TERMINATE ->
           out -> {
             PendingResult ran =
@@ -151,11 +149,14 @@ final class Recoveries {
     };
   }
 
-  static Publisher retry(Publisher source, Val count) {
+  /** Returns a source that starts again after a failure; {@code certain} if none is excluded. */
+  static Publisher retry(Publisher source, Val count, boolean certain, Host host) {
     return out -> {
       for (int left = Operands.position(count, MOST_RETRIES, MOST_RETRIES); left > 0; left--) {
         if (Signals.failureOf(source, out).isEmpty()) {
           return;
+        } else if (!certain) {
+          host.guessesRetry();
         }
       }
       source.subscribe(out);

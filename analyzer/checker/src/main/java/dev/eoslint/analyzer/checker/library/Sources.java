@@ -31,17 +31,27 @@ final class Sources {
     }
   }
 
-  /** A {@code Retry} of Reactor. */
-  record Retries(Val count) implements Model {
+  /**
+   * A {@code Retry} of Reactor.
+   *
+   * @param filtered whether a function chooses the failures that it retries
+   */
+  record Retries(Val count, boolean filtered) implements Model {
     @Override
     public Val answer(LibraryCall call) {
-      return call.method().equals("maxAttempts") ? new Retries(call.argument(0)) : this;
+      return switch (call.method()) {
+        case "maxAttempts" -> new Retries(call.argument(0), filtered);
+        case "filter", "modifyErrorFilter" -> new Retries(count, /* filtered= */ true);
+        default -> this;
+      };
     }
   }
 
   static @Nullable Val create(LibraryCall call) {
     if (call.type().equals("Retry")) {
-      return call.op().type().contains("resilience4j") ? null : new Retries(call.argument(0));
+      return call.op().type().contains("resilience4j")
+          ? null
+          : new Retries(call.argument(0), Operands.hasFunction(call));
     }
     return switch (call.method()) {
       case "createFrom", "createBy", "combine", "join" -> new Factory();

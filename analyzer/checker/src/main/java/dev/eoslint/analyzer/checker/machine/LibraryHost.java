@@ -194,4 +194,9 @@ record LibraryHost(Machine machine) implements Host {
   public void doubts(Op.Call call) {
     machine.doubt(call.site(), Run.Doubt.UNKNOWN_CALL);
   }
+
+  @Override
+  public void guessesRetry() {
+    machine.run.traits.add(Run.Trait.GUESSES_RETRY);
+  }
 }

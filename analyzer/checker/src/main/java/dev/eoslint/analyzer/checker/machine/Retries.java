@@ -92,7 +92,7 @@ record Retries(Machine machine) {
               retry.site(),
               false,
               () -> {
-                machine.run.sleptMillis += retry.attempts().backOffMillis();
+                awaitRetry(retry.attempts());
                 return Values.await(
                     afterFuture(code.get(), attempt + 1, retry, code, recovery), machine.host);
               });
@@ -110,8 +110,15 @@ record Retries(Machine machine) {
             || !isRetried(thrown.failure(), attempts)) {
           return recovery.apply(thrown.failure());
         }
-        machine.run.sleptMillis += attempts.backOffMillis();
+        awaitRetry(attempts);
       }
+    }
+  }
+
+  private void awaitRetry(AroundAdvice.Attempts attempts) {
+    machine.run.sleptMillis += attempts.backOffMillis();
+    if (!attempts.certain()) {
+      machine.host.guessesRetry();
     }
   }
 

@@ -158,6 +158,8 @@ public final class Run {
      * A transition of a loaded entity has run, whose branches may differ only in what they store.
      */
     CHANGES_STATUS,
+    /** A failure was retried under a policy that may exclude it. */
+    GUESSES_RETRY,
     LISTENER_THREW
   }
 

@@ -61,6 +61,7 @@ public sealed interface AroundAdvice {
    * @param count the first one included
    * @param retryFor empty for all exceptions
    * @param seesCauses whether both lists also apply to the causes of an exception
+   * @param certain whether only the lists decide; a policy that is not read may exclude more
    */
   record Attempts(
       int count,
@@ -68,15 +69,22 @@ public sealed interface AroundAdvice {
       List<String> retryFor,
       List<String> noRetryFor,
       boolean seesCauses,
-      Watched watched) {
+      Watched watched,
+      boolean certain) {
     public static final Attempts ONE = of(1, 0, Watched.CALL_AND_CHAIN);
 
     /** What a template is taken to do, whose policy is not read. */
-    public static final Attempts USUAL = of(3, 0, Watched.CALL);
+    public static final Attempts USUAL = of(3, 0, Watched.CALL).certainIf(false);
 
     /** Returns attempts for any exception. */
     public static Attempts of(int count, long backOffMillis, Watched watched) {
-      return new Attempts(count, backOffMillis, List.of(), List.of(), false, watched);
+      return new Attempts(
+          count, backOffMillis, List.of(), List.of(), false, watched, /* certain= */ true);
+    }
+
+    /** Returns these attempts, with the answer to whether their whole policy is known. */
+    public Attempts certainIf(boolean known) {
+      return new Attempts(count, backOffMillis, retryFor, noRetryFor, seesCauses, watched, known);
     }
   }
 

@@ -122,7 +122,11 @@ public final class Advices {
       // Inside another transaction, a template adds no scope.
       found.add(transaction(site, Resource.DATABASE, propagation, database));
     } else if (call.filter(Advices::retries).isPresent()) {
-      found.add(new AroundAdvice.Retry(site, AroundAdvice.Attempts.USUAL, List.of(), List.of()));
+      boolean certain =
+          RetrySetups.retriesAnyFailure(call.get().type(), call.get().frame().type().project());
+      found.add(
+          new AroundAdvice.Retry(
+              site, AroundAdvice.Attempts.USUAL.certainIf(certain), List.of(), List.of()));
     }
     return found;
   }

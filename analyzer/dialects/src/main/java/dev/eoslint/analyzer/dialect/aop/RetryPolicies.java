@@ -62,6 +62,10 @@ record RetryPolicies(MethodSymbol method) {
       List<Recovery> recoveries,
       List<String> notRecoverable,
       boolean seesSelf) {
+    Policy certainIf(boolean known) {
+      return new Policy(site, attempts.certainIf(known), recoveries, notRecoverable, seesSelf);
+    }
+
     AroundAdvice advice(Function<MethodSymbol, Routine> lower) {
       return new AroundAdvice.Retry(
           site,
@@ -129,6 +133,11 @@ record RetryPolicies(MethodSymbol method) {
         .findFirst();
   }
 
+  /** Returns whether a policy is the retry of Resilience4j, which its settings describe. */
+  boolean isDescribedBySettings(Policy policy) {
+    return find(RESILIENCE4J.getFirst()).anyMatch(found -> found.site().equals(policy.site()));
+  }
+
   private Stream<MergedAnnotation> find(String type) {
     return Stream.concat(
             MergedAnnotations.on(method, type).stream(),
@@ -155,7 +164,8 @@ record RetryPolicies(MethodSymbol method) {
             found.exceptions("includes", "value"),
             found.exceptions("excludes"),
             true,
-            Watched.CALL_AND_CHAIN);
+            Watched.CALL_AND_CHAIN,
+            hasNone(found, "predicate") && namesKnownClasses(found, "excludes"));
     return new Policy(found.site(), attempts, List.of(), List.of(), false);
   }
 
@@ -176,7 +186,9 @@ record RetryPolicies(MethodSymbol method) {
             found.exceptions("retryFor", "value", "include"),
             found.exceptions("noRetryFor", "exclude"),
             true,
-            Watched.CALL);
+            Watched.CALL,
+            hasNone(found, "exceptionExpression", "interceptor", "stateful")
+                && namesKnownClasses(found, "noRetryFor", "exclude"));
     return new Policy(
         found.site(),
         attempts,
@@ -265,7 +277,9 @@ record RetryPolicies(MethodSymbol method) {
             found.exceptions("includes", "value"),
             found.exceptions("excludes"),
             false,
-            Watched.CALL_AND_CHAIN);
+            Watched.CALL_AND_CHAIN,
+            hasNone(found, "predicate", "capturedException")
+                && namesKnownClasses(found, "excludes"));
     return new Policy(found.site(), attempts, List.of(), List.of(), true);
   }
 
@@ -277,7 +291,8 @@ record RetryPolicies(MethodSymbol method) {
             found.exceptions("retryOn"),
             found.exceptions("abortOn"),
             true,
-            Watched.CALL_AND_CHAIN);
+            Watched.CALL_AND_CHAIN,
+            namesKnownClasses(found, "abortOn"));
     return new Policy(found.site(), attempts, List.of(), List.of(), true);
   }
 
@@ -307,6 +322,20 @@ record RetryPolicies(MethodSymbol method) {
     return found.elements(member).stream()
         .flatMap(value ->
             value.className().map(value.scope()::named).flatMap(JavaType::symbol).stream());
+  }
+
+  private static boolean hasNone(MergedAnnotation found, String... members) {
+    return Stream.of(members).allMatch(member -> found.member(member).isEmpty());
+  }
+
+  /** Returns whether it is known which exceptions extend the classes that attributes name. */
+  private static boolean namesKnownClasses(MergedAnnotation found, String... members) {
+    return found.elements(members).stream()
+        .flatMap(value -> value.className().map(value.scope()::named).stream())
+        .allMatch(type ->
+            type.symbol().isPresent()
+                || type.name().startsWith("java.")
+                || Exceptions.isListed(Exceptions.nameOf(type.name())));
   }
 
   private static boolean isRecover(MethodSymbol method) {

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.checker.program.AroundAdvice;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.dialect.aop.RetryPolicies.Policy;
 import dev.eoslint.analyzer.dialect.aop.RetryPolicies.Recovery;
+import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.query.CallStack;
@@ -26,6 +27,7 @@ import java.util.function.Function;
 
 /** The annotations that make a proxy call a method again, and the methods that recover. */
 public final class RetryProxies implements Adviser, CallObserver, FrameworkModel {
+  private final ModuleContext module;
   private final FactCollector facts;
   private final Map<MethodSymbol, List<Policy>> policies = new HashMap<>();
   private final Map<List<Object>, Pending> pending = new LinkedHashMap<>();
@@ -33,8 +35,9 @@ public final class RetryProxies implements Adviser, CallObserver, FrameworkModel
 
   private record Pending(Site annotation, MethodSymbol recovery, Frame frame) {}
 
-  public RetryProxies(FactCollector facts) {
-    this.facts = facts;
+  public RetryProxies(ModuleContext module) {
+    this.module = module;
+    this.facts = module.facts();
   }
 
   @Override
@@ -122,8 +125,20 @@ public final class RetryProxies implements Adviser, CallObserver, FrameworkModel
     return policies(method, frame).stream().map(policy -> policy.advice(lower)).toList();
   }
 
+  private List<Policy> read(MethodSymbol method) {
+    RetryPolicies declared = new RetryPolicies(method);
+    return declared.all().stream()
+        .map(policy ->
+            declared.isDescribedBySettings(policy)
+                ? policy.certainIf(
+                    RetrySetups.retriesAnyFailure(
+                        module.configurations().springEnvironment(), module.project()))
+                : policy)
+        .toList();
+  }
+
   private List<Policy> policies(MethodSymbol method, Frame frame) {
-    List<Policy> all = policies.computeIfAbsent(method, key -> new RetryPolicies(key).all());
+    List<Policy> all = policies.computeIfAbsent(method, this::read);
     return all.isEmpty() || !CallStack.isSelfInvocation(frame)
         ? all
         : all.stream().filter(Policy::seesSelf).toList();

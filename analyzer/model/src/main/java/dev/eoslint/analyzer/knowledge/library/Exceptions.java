@@ -60,6 +60,11 @@ public final class Exceptions {
     return RENAMED.getOrDefault(qualifiedName, Words.afterLastDot(qualifiedName));
   }
 
+  /** Returns whether the table has the class that {@link #nameOf} gives this name. */
+  public static boolean isListed(String name) {
+    return name.equals(ANY) || SUPER_CLASSES.containsKey(name);
+  }
+
   /** Returns a class and its super classes. One that is not listed is taken to be unchecked. */
   public static List<String> lineage(String name) {
     List<String> found = new ArrayList<>(List.of(name));
