@@ -211,7 +211,7 @@ idioms:
     code: |
       mongo.updateFirst(
           Query.query(Criteria.where("_id").is(event.account()).and("seen").ne(event.eventId())),
-          new Update().inc("total", event.amount()).push("seen", event.eventId()), "wallets");
+          new Update().inc("total", event.amount()).push("seen").slice(-1000).each(event.eventId()), "wallets");
   create-then-guarded-update:
     retry: harmless
     advised: external-effect-in-transaction
@@ -223,7 +223,7 @@ idioms:
           new Update().setOnInsert("total", 0), "wallets");
       mongo.updateFirst(
           Query.query(Criteria.where("_id").is(event.account()).and("seen").ne(event.eventId())),
-          new Update().inc("total", event.amount()).push("seen", event.eventId()), "wallets");
+          new Update().inc("total", event.amount()).push("seen").slice(-1000).each(event.eventId()), "wallets");
   upsert:
     retry: harmless
     advised: docs/mistakes.md

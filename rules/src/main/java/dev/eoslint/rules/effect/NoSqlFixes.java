@@ -61,8 +61,9 @@ record NoSqlFixes(EventKey key, Effect write) {
   }
 
   SuggestedFix forUpdate() {
-    String text =
-        "Store the %s id in the same write, as the document id or with a condition that it is not there yet."
+    // A document has a maximum size, which a list of all ids would reach.
+    String bounded =
+        "Push the %s id in the same write, with a condition that it is not there yet, and a $slice that keeps more ids than a retry can repeat, such as -1000."
             .formatted(key.subject());
     String call = write.call();
     if (call.contains("Mongo")
@@ -71,20 +72,20 @@ record NoSqlFixes(EventKey key, Effect write) {
           """
           String %3$s = %1$s;
           %2$s.addCriteria(Criteria.where("processedEvents").ne(%3$s));
-          <update>.push("processedEvents", %3$s);
+          <update>.push("processedEvents").slice(-1000).each(%3$s);
           """
               .formatted(
                   key.at(write),
                   call().flatMap(FixContext.Call::argument).orElse("<query>"),
                   variable());
       return SuggestedFix.choose(
-          List.of(CandidateFix.inJava(text, key.withRecord(write, code), List.of())), text);
+          List.of(CandidateFix.inJava(bounded, key.withRecord(write, code), List.of())), bounded);
     }
     return SuggestedFix.of(
-        text
-            + (call.contains("Mongo") && !call.contains("insert")
-                ? OF_GUARDED_UPSERT
-                : " " + key.choice(write)));
+        call.contains("Mongo") && !call.contains("insert")
+            ? bounded + OF_GUARDED_UPSERT
+            : "Store the %s id in the same write, as the document id or with a condition that it is not there yet. %s"
+                .formatted(key.subject(), key.choice(write)));
   }
 
   /**

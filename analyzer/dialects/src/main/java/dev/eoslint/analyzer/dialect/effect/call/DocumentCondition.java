@@ -13,9 +13,11 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Term;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.State;
+import dev.eoslint.analyzer.source.Numerals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Evaluates the filter of an update on the document that the update leaves.
@@ -65,6 +67,9 @@ record DocumentCondition(
           Change.Kind.REMOVE,
           FieldUses.COUNTS,
           Change.Kind.COUNT);
+
+  /** A retry can repeat a whole poll, and this is the default of {@code max.poll.records}. */
+  private static final int RECORDS_OF_POLL = 500;
 
   /** Describes an update of the documents in {@code store}. */
   static DocumentCondition of(Draft update, Draft filter, Store store, State state) {
@@ -127,10 +132,48 @@ record DocumentCondition(
     }
     Comparison comparison = comparison(test);
     return changes.stream()
+        .flatMap(this::withModifiers)
+        .filter(change -> !keepsLatestElements(change))
+        .map(this::withoutEach)
         .flatMap(change -> changeOf(test.path(), change).stream())
         .reduce((one, another) -> Change.UNKNOWN)
         .map(comparison::after)
         .orElse(Rematch.AS_BEFORE);
+  }
+
+  /** Returns the modifiers of a push that is given as a document, or else the change itself. */
+  private Stream<Application> withModifiers(Application change) {
+    List<Application> entries =
+        operands
+            .state()
+            .object(change.value(), HeapObject.LibraryObject.class)
+            .map(document -> new FieldUses(Draft.of(document)).tests())
+            .orElse(List.of());
+    return change.operator().equals("$push")
+            && entries.stream().anyMatch(entry -> entry.path().equals("$each"))
+        ? entries.stream().map(entry -> new Application(entry.path(), change.path(), entry.value()))
+        : Stream.of(change);
+  }
+
+  /** Returns whether a change cuts a list, but keeps all that a retry can meet again. */
+  private static boolean keepsLatestElements(Application change) {
+    return change.operator().equals("$slice")
+        && change
+            .value()
+            .text()
+            .filter(count -> count.startsWith("-"))
+            .map(count -> count.substring(1))
+            .filter(Numerals::fitsInt)
+            .filter(kept -> Integer.parseInt(kept) >= RECORDS_OF_POLL)
+            .isPresent();
+  }
+
+  /** Returns an {@code $each} of one element as the push of that element. */
+  private Application withoutEach(Application change) {
+    List<AbstractValue> elements = elementsOf(change.value());
+    return change.operator().equals("$each") && elements.size() == 1
+        ? new Application("$push", change.path(), elements.getFirst())
+        : change;
   }
 
   /** An operator that is not understood, such as a negation, may apply to the field's others. */
