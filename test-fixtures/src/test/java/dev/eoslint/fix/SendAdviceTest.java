@@ -118,17 +118,17 @@ final class SendAdviceTest {
   void ownFactoryNeedsNoBeanOfManager() throws IOException {
     String members = LISTENER + "void publish(String id) { kafka.send(\"out\", id); }";
     AdvisedService service = new AdvisedService(root, members, FACTORY + PRODUCERS);
-    String call = "setKafkaAwareTransactionManager(new KafkaTransactionManager<>(producerFactory))";
-    assertThat(service.finding(OUTSIDE).fix()).contains(call);
+
+    assertThat(service.finding(OUTSIDE).fix())
+        .startsWith("Pass a KafkaTransactionManager on the template's transactional factory")
+        .contains("setKafkaAwareTransactionManager()");
 
     service
         .project()
         .replace(
             FixProject.RELAY,
             "/* setters */",
-            "factory.getContainerProperties()."
-                + call.replace("producerFactory", "producers()")
-                + ";");
+            "factory.getContainerProperties().setKafkaAwareTransactionManager(new KafkaTransactionManager<>(producers()));");
 
     assertThat(service.project().failing()).isEmpty();
   }

@@ -52,7 +52,6 @@ public final class BlankTransactionalId implements Rule {
                             id.variable().map(" unless %s is set"::formatted).orElse("")))
                 .withWhy("Creating the producer fails with a ConfigException.")
                 .withFix(
-                    "Use an id that is unique to each instance, or omit the key if the producer"
-                        + " uses no transactions."));
+                    "Set an id that no other running producer has, or omit the key if the producer uses no transactions."));
   }
 }

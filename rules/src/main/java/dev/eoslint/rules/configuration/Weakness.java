@@ -91,7 +91,7 @@ record Weakness(Kind kind, ConfiguredClient producer, Stated culprit) {
       case Keys.IN_FLIGHT -> SettingFix.change(setting, MOST_IN_FLIGHT).text();
       default ->
           new SettingRemoval(setting, producer.application()).text()
-              + ", and limit retrying with delivery.timeout.ms instead.";
+              + ", and limit retrying with delivery.timeout.ms instead (since Kafka 2.1).";
     };
   }
 

@@ -51,19 +51,19 @@ public final class ApplicationLevelResend implements Rule {
   private static List<Problem> ofPlainProducers(KafkaApplication application) {
     return application.sending().repeated().stream()
         .filter(send -> PlainProducers.isPlain(send.producer()))
-        .map(ApplicationLevelResend::problem)
+        .map(send -> problem(send, application))
         .toList();
   }
 
-  private static Problem problem(RepeatedSend send) {
+  private static Problem problem(RepeatedSend send, KafkaApplication application) {
     Problem problem =
         Problem.at(send.site(), "The application sends the same record again after a failed send.")
             .withWhy(
                 "The first attempt may have been written. Idempotence only covers the producer's"
                     + " own retries, so the record can be duplicated and reordered.")
             .withFix(
-                "Remove the retry, and raise delivery.timeout.ms if the producer should keep trying"
-                    + " for longer.");
+                "Remove the retry, and raise %s if the producer should keep trying for longer."
+                    .formatted(application.versions().retryLimitAt(send.site())));
     if (!send.first().equals(send.site())) {
       problem = problem.withRelated(send.first(), "the send that failed");
     }

@@ -46,7 +46,7 @@ public final class IdempotenceMistakenForDedup implements Rule {
         resend
             .after()
             .flatMap(producer -> asksForIdempotence(producer, application))
-            .ifPresent(setting -> problems.add(problem(resend, setting)));
+            .ifPresent(setting -> problems.add(problem(resend, setting, application)));
       }
     }
     return Consumers.oncePerSite(problems, Problem::site);
@@ -70,7 +70,7 @@ public final class IdempotenceMistakenForDedup implements Rule {
         .findFirst();
   }
 
-  private static Problem problem(Resend resend, Setting setting) {
+  private static Problem problem(Resend resend, Setting setting, KafkaApplication application) {
     return Problem.at(
             resend.again(),
             "A record that may already be written is sent again with a new producer.")
@@ -78,7 +78,8 @@ public final class IdempotenceMistakenForDedup implements Rule {
             "Idempotence only deduplicates retries within one producer, so the record can be"
                 + " written twice.")
         .withFix(
-            "If consumers deduplicate on an id in the record, suppress this finding. Otherwise, report the failure instead of sending again, and let the first producer retry longer by raising delivery.timeout.ms.")
+            "If consumers deduplicate on an id in the record, suppress this finding. Otherwise, report the failure instead of sending again, and let the first producer retry longer by raising %s."
+                .formatted(application.versions().retryLimitAt(resend.first())))
         .withRelated(resend.first(), "sends the record first")
         .withRelated(resend.handler(), "handles the failure")
         .withRelated(setting.site(), "turns idempotence on")

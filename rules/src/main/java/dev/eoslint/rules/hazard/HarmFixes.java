@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.SuggestedFix;
 import dev.eoslint.rules.setting.AutoCommit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -50,8 +51,16 @@ final class HarmFixes {
           case EARLY_COMMIT ->
               flow.filter(it -> it.origin().kind() == Flow.Kind.TOPOLOGY)
                   .map(any -> "Finish the work before the processor returns.");
+          case NOT_REWOUND ->
+              inListener(
+                  harm,
+                  "After an abort, throw, so that the framework's error handling retries the record. Leave seeks and consumer commits to the framework.");
+          case REPLAYED ->
+              inListener(
+                  harm,
+                  "Throw instead of seeking, so that the transaction rolls back before the record is delivered again.");
           case BUFFERED -> flow.flatMap(this::ofBuffer);
-          case SEND_SKIPPED -> topologyAt(harm.site()).map(HarmFixes::ofSkippedOutput);
+          case SEND_SKIPPED -> topologyAt(harm.site()).map(this::ofSkippedOutput);
           case MARKED_EARLY -> ofMark(harm);
           case SEND_ABORTED ->
               flow.filter(it -> it.origin().kind() == Flow.Kind.LISTENER)
@@ -61,6 +70,17 @@ final class HarmFixes {
           default -> Optional.empty();
         };
     return fix.map(SuggestedFix::of);
+  }
+
+  /** Returns {@code fix} unless a poll loop runs the code, since only a loop controls its polls. */
+  private Optional<String> inListener(ProvenHarm harm, String fix) {
+    List<Flow.Kind> around =
+        application.flows().stream()
+            .filter(flow -> flow.reached().stream().anyMatch(code -> code.contains(harm.work())))
+            .map(flow -> flow.origin().kind())
+            .toList();
+    return Optional.of(fix)
+        .filter(_ -> around.contains(Flow.Kind.LISTENER) && !around.contains(Flow.Kind.LOOP));
   }
 
   /** A mark that is no effect of any pipeline is in memory, or in a state store. */
@@ -84,10 +104,11 @@ final class HarmFixes {
         .findFirst();
   }
 
-  private static String ofSkippedOutput(Flow topology) {
+  private String ofSkippedOutput(Flow topology) {
     return topology.claims().stream().anyMatch(claim -> claim.fact() == Claim.Commit.IN_TRANSACTION)
         ? "Keep the processed ids in a state store, which an abort rolls back together with the output."
-        : "Set processing.guarantee to exactly_once_v2 and keep the processed ids in a state store, so that they commit with the output.";
+        : "Set processing.guarantee to %s and keep the processed ids in a state store, so that they commit with the output."
+            .formatted(application.versions().exactlyOnceAt(topology.entry()));
   }
 
   private Optional<String> ofSend(ProvenHarm harm) {

@@ -288,7 +288,10 @@ public final class HarmTexts {
               new HazardText(
                       "The consumer seeks back to records whose output is committed.",
                       "The next poll returns them again, so their output is written twice.",
-                      "Seek to the committed offsets, and leave the rest of the poll and any retry of it to the next poll.")
+                      fitted
+                          .map(SuggestedFix::text)
+                          .orElse(
+                              "Seek to the committed offsets, and leave the rest of the poll and any retry of it to the next poll."))
                   .at(harm),
               harm,
               "sends the output");

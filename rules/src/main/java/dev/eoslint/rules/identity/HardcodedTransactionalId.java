@@ -1,5 +1,6 @@
 package dev.eoslint.rules.identity;
 
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.Confidence;
@@ -32,11 +33,12 @@ public final class HardcodedTransactionalId implements Rule {
   @Override
   public List<Problem> judge(KafkaApplication application) {
     Identities identities = new Identities(application);
-    return Stream.concat(constants(identities, application), unresolved(identities)).toList();
+    return Stream.concat(constants(identities, application), unresolved(identities, application))
+        .toList();
   }
 
   /** A start script may fill the file in, so this is no proof, even with replicas. */
-  private static Stream<Problem> unresolved(Identities identities) {
+  private static Stream<Problem> unresolved(Identities identities, KafkaApplication application) {
     return identities.all().stream()
         .filter(each -> each.identity().unresolved() && !identities.isShared(each))
         .filter(each -> !each.producer().framework().managesClients())
@@ -51,7 +53,12 @@ public final class HardcodedTransactionalId implements Rule {
                 .withWhy(
                     "The code loads the file as it is. Unless a start script fills it in, all"
                         + " instances have the same id and fence each other.")
-                .withFix("Append the unique part in code instead: " + IdSuffix.HOST_IN_JAVA)
+                .withFix(
+                    FencingById.adviceOr(
+                        "Append the unique part in code instead: " + IdSuffix.HOST_IN_JAVA,
+                        each.identity(),
+                        each.producer(),
+                        application))
                 .withRelated(each.producer().creation(), "the producer"));
   }
 

@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Copies;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Peers;
 import dev.eoslint.analyzer.model.Producer;
@@ -143,6 +144,11 @@ final class Identities {
     /** Returns whether all instances are workers of one job, which share the prefix by design. */
     boolean isOfJob() {
       return producer.framework().takesCheckpoints();
+    }
+
+    /** Returns why an id for each instance would end the fencing of zombies, if it would. */
+    Optional<FencingById> fencingById(KafkaApplication application) {
+      return FencingById.of(identity, producer, application);
     }
 
     ApplicationModule module() {

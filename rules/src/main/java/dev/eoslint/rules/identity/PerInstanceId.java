@@ -1,10 +1,10 @@
 package dev.eoslint.rules.identity;
 
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.SettingResolver;
 import dev.eoslint.analyzer.model.Site;
-import dev.eoslint.analyzer.model.TransactionalIdentity;
 import dev.eoslint.analyzer.rule.FixIntent;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.Keys;
@@ -36,9 +36,10 @@ final class PerInstanceId {
         identified.isSetElsewhere()
             ? problem.withRelated(identified.identity().assignment(), "sets the id")
             : problem;
-    TransactionalIdentity.Fencing fencing = identified.identity().fencing();
-    if (fencing == TransactionalIdentity.Fencing.BY_SHARED_ID) {
-      return located.withFix(KEEP_FOR_LISTENERS);
+    Optional<FencingById> fencing = identified.fencingById(application);
+    if (fencing.isPresent()) {
+      return located.withFix(
+          fencing.get() == FencingById.SHARED_PREFIX ? KEEP_FOR_LISTENERS : fencing.get().advice());
     } else if (isCopiedToGroup(identified, application)) {
       return located.withFix(
           "group.id reads this value too, so first copy the current value there. "
@@ -65,12 +66,16 @@ final class PerInstanceId {
    * own.
    */
   static Problem offerNumbers(
-      Problem problem, Identities.Identified identified, Identities identities) {
+      Problem problem,
+      Identities.Identified identified,
+      Identities identities,
+      KafkaApplication application) {
     List<Identities.Identified> twins = identities.equalTo(identified);
     List<Site> places =
         twins.stream().map(each -> each.identity().assignment()).distinct().sorted().toList();
     if (places.size() < 2
         || places.size() < twins.size()
+        || twins.stream().anyMatch(each -> each.fencingById(application).isPresent())
         || identities.isSetForSeveralServices(identified)
         || isBlankInSomeProfile(identified.producer())) {
       return problem;

@@ -2,6 +2,7 @@ package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.Deployment;
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Site;
@@ -166,36 +167,18 @@ public final class RandomTransactionalId implements Rule {
       Identities.Identified identified, Set<Site> fenced, KafkaApplication application) {
     if (identified.isOfJob()) {
       return Optional.of(
-          unfenced(identified)
-              .withFix("Use a constant prefix that no other sink on the cluster has."));
+          unfenced(identified, "Use a constant prefix that no other sink on the cluster has."));
+    }
+    Optional<FencingById> fencing = identified.fencingById(application);
+    if (fencing.isPresent()) {
+      return Optional.of(unfenced(identified, fencing.get().advice()));
     } else if (!fenced.contains(identified.producer().creation())) {
-      return Optional.of(
-          unfenced(identified)
-              .withSeverity(
-                  reliesOnItsId(identified, application) ? Severity.WARNING : Severity.INFO));
+      // A zombie that commits no offsets repeats no record of its successor.
+      return Optional.of(unfenced(identified, USE_STABLE_ID + ".").withSeverity(Severity.INFO));
     }
     return endsSoon(identified.producer(), application)
         ? Optional.empty()
         : Optional.of(fencedByGroup(identified));
-  }
-
-  /**
-   * Returns whether only the id keeps a zombie from committing offsets. A zombie that commits none
-   * repeats no record of its successor.
-   */
-  private static boolean reliesOnItsId(
-      Identities.Identified identified, KafkaApplication application) {
-    return application.transactions().stream()
-        .filter(scope ->
-            scope
-                .producer()
-                .map(each -> each.creation().equals(identified.producer().creation()))
-                .orElseGet(() -> identified.module().contains(scope.begin().file())))
-        .flatMap(scope -> scope.offsetCommits().stream())
-        .map(Action.OffsetCommit::means)
-        .anyMatch(means ->
-            means == Action.Means.TRANSACTION_WITH_GROUP_ID
-                || means == Action.Means.TRANSACTION_WITH_METADATA_OF_NO_MEMBER);
   }
 
   /** Then the transaction of an instance that died holds nobody up for long. */
@@ -229,7 +212,7 @@ public final class RandomTransactionalId implements Rule {
         .withSeverity(Severity.INFO);
   }
 
-  private static Problem unfenced(Identities.Identified identified) {
+  private static Problem unfenced(Identities.Identified identified, String fix) {
     TransactionalIdentity identity = identified.identity();
     String evidence = randomPart(identity).map(Value.Random::evidence).orElse("");
     return problem(
@@ -237,7 +220,7 @@ public final class RandomTransactionalId implements Rule {
         .withWhy(
             "With %s in the id, a restart does not fence the old producer. %s"
                 .formatted(evidence, BLOCKS_CONSUMERS))
-        .withFix(USE_STABLE_ID + ".");
+        .withFix(fix);
   }
 
   private static String orShortenTimeout(Producer producer) {

@@ -33,9 +33,6 @@ import java.util.Optional;
 @Needs
 public final class TransactionalIdReusedAcrossFiles implements Rule {
 
-  private static final String OWN_ID =
-      "Build the id from the service name and a part that is unique to each instance.";
-
   @Override
   public List<Problem> judge(KafkaApplication application) {
     Identities identities = new Identities(application);
@@ -54,14 +51,15 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
         boolean deployed =
             identities.isDeployed(identified.module())
                 && identities.isDeployed(other.get().module());
-        Problem problem = problem(identified, other.get(), deployed);
+        Problem problem = problem(identified, other.get(), deployed, application);
         problems.add(
-            takesHostName(other.get())
+            takesHostName(other.get()) && identified.fencingById(application).isEmpty()
                 ? PerInstanceId.offer(problem, identified, identities, application)
                 : problem);
       }
       for (Peers.Fact<Service.Id> peer : identities.reusedByPeers(identified)) {
-        problems.add(problem(identified, peer, identities.isDeployed(identified.module())));
+        problems.add(
+            problem(identified, peer, identities.isDeployed(identified.module()), application));
       }
     }
     return problems;
@@ -77,7 +75,10 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
   }
 
   private static Problem problem(
-      Identities.Identified identified, Identities.Identified other, boolean deployed) {
+      Identities.Identified identified,
+      Identities.Identified other,
+      boolean deployed,
+      KafkaApplication application) {
     TransactionalIdentity identity = identified.identity();
     String services =
         identity.site().equals(other.identity().site())
@@ -92,7 +93,7 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
             .withWhy(
                 "On one cluster, %s fence each other, which aborts their open transactions."
                     .formatted(services))
-            .withFix(OWN_ID);
+            .withFix(fix(identified, application));
     return problem
         .withSeverity(deployed ? Severity.ERROR : Severity.WARNING)
         .withConfidence(deployed ? Confidence.HIGH : Confidence.MEDIUM)
@@ -100,9 +101,18 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
         .withRelated(identified.producer().creation(), "the producer");
   }
 
+  private static String fix(Identities.Identified identified, KafkaApplication application) {
+    return identified.fencingById(application).isPresent()
+        ? "Put the service name into the id. Add no part for each instance, since only the id fences the old owner of a partition here."
+        : "Build the id from the service name and a part that is unique to each instance.";
+  }
+
   /** The files of two repositories do not show one cluster unless they name the same broker. */
   private static Problem problem(
-      Identities.Identified identified, Peers.Fact<Service.Id> peer, boolean deployed) {
+      Identities.Identified identified,
+      Peers.Fact<Service.Id> peer,
+      boolean deployed,
+      KafkaApplication application) {
     boolean certain =
         deployed
             && peer.deployed()
@@ -114,7 +124,7 @@ public final class TransactionalIdReusedAcrossFiles implements Rule {
                 .formatted(IdentityText.subject(identified.identity()), peer.service()))
         .withWhy(
             "On one cluster, the two services fence each other, which aborts their open transactions.")
-        .withFix(identified.isOfJob() ? JobPrefixes.OWN_PREFIX : OWN_ID)
+        .withFix(identified.isOfJob() ? JobPrefixes.OWN_PREFIX : fix(identified, application))
         .withSeverity(certain ? Severity.ERROR : Severity.WARNING)
         .withConfidence(certain ? Confidence.HIGH : Confidence.MEDIUM)
         .withRelated(peer.site(), peer.label("has the same id"))

@@ -44,10 +44,11 @@ public final class TransactionalIdSharedInProcess implements Rule {
       Identities.Shared shared, Identities identities, KafkaApplication application) {
     return shared.identified().isOfJob()
         ? JobPrefixes.shared(shared, application)
-        : PerInstanceId.offerNumbers(problem(shared), shared.identified(), identities);
+        : PerInstanceId.offerNumbers(
+            problem(shared, application), shared.identified(), identities, application);
   }
 
-  private static Problem problem(Identities.Shared shared) {
+  private static Problem problem(Identities.Shared shared, KafkaApplication application) {
     TransactionalIdentity identity = shared.identified().identity();
     return Problem.at(
             identity.site(),
@@ -56,12 +57,17 @@ public final class TransactionalIdSharedInProcess implements Rule {
         .withWhy(
             "Each new producer fences the previous one and aborts its transaction: %s."
                 .formatted(shared.several().explanation()))
-        .withFix(
-            identity.prefix()
-                ? "Give each producer factory its own prefix."
-                : "Give each producer its own transactional.id, for example by appending the"
-                    + " worker index.")
+        .withFix(fix(shared.identified(), application))
         .withRelated(shared.several().site(), shared.several().explanation())
         .withRelated(shared.identified().producer().creation(), "the producer");
+  }
+
+  private static String fix(Identities.Identified identified, KafkaApplication application) {
+    if (identified.identity().prefix()) {
+      return "Give each producer factory its own prefix.";
+    }
+    return identified.fencingById(application).isPresent()
+        ? "Give each producer its own stable transactional.id that names its input partition, since only the id fences a zombie here."
+        : "Give each producer its own transactional.id, for example by appending the worker index.";
   }
 }

@@ -1,6 +1,5 @@
 package dev.eoslint.rules.offsets;
 
-import dev.eoslint.analyzer.kafka.KafkaVersion;
 import dev.eoslint.analyzer.model.GroupReference;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
@@ -29,15 +28,13 @@ import java.util.List;
 @Needs
 public final class BareConsumerGroupMetadata implements Rule {
 
-  private static final KafkaVersion FIRST_WITH_METADATA = KafkaVersion.of(2, 5);
-
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
     for (TransactionalOffsets offsets : application.protocol().offsets()) {
       if (offsets.group() instanceof GroupReference.Bare bare
           && offsets.fromGroup()
-          && application.versions().at(offsets.site()).isMinorOrLater(FIRST_WITH_METADATA)) {
+          && application.versions().hasGroupMetadataAt(offsets.site())) {
         problems.add(GroupMetadataFix.addTo(problem(offsets, bare), offsets, bare.groupId()));
       }
     }

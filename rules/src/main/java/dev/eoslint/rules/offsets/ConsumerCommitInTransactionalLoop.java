@@ -75,8 +75,8 @@ public final class ConsumerCommitInTransactionalLoop implements Rule {
             clusters
                 .ofOffsets(
                     fault.other(),
-                    "Remove this commit, and commit offsets only with"
-                        + " sendOffsetsToTransaction(offsets, consumer.groupMetadata()).")
+                    "Remove this commit, and commit offsets only with %s."
+                        .formatted(application.versions().sendOffsetsAt(fault.other())))
                 .addTo(Problem.at(fault.site(), message))
                 .withWhy(why)
                 .withRelated(fault.other(), "the transaction")

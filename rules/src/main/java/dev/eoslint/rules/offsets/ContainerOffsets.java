@@ -2,6 +2,7 @@ package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.model.Action;
 import dev.eoslint.analyzer.model.CandidateFix;
+import dev.eoslint.analyzer.model.Framework;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Pipeline;
@@ -128,11 +129,27 @@ final class ContainerOffsets {
       Pipeline pipeline,
       KafkaApplication application) {
     Need oneCluster = Precondition.ONE_CLUSTER.holdsIf(!TwoClusters.spans(pipeline, transaction));
+    String manager =
+        hasShortLivedFactory(transaction, application)
+            ? "Make the transactional producer factory and its template beans, instead of creating them for each send. Then give the container a KafkaTransactionManager on that factory"
+            : container.fix();
     return SuggestedFix.choose(
         List.of(
             CandidateFix.inWords(
-                container.fix() + toJoin(transaction, pipeline, application), List.of(oneCluster))),
+                manager + toJoin(transaction, pipeline, application), List.of(oneCluster))),
         TwoClusters.OFFSETS);
+  }
+
+  /** Returns whether Spring's factory is made anew each time, so that no manager can have it. */
+  private static boolean hasShortLivedFactory(
+      TransactionScope transaction, KafkaApplication application) {
+    return transaction
+        .producer()
+        .filter(producer -> producer.framework() == Framework.SPRING_KAFKA)
+        .stream()
+        .anyMatch(producer ->
+            application.protocol().shortLivedProducers().stream()
+                .anyMatch(each -> each.creation().equals(producer.creation())));
   }
 
   /** Returns what else must change for the sends to join the container's transaction. */

@@ -41,7 +41,7 @@ public final class OffsetsForForeignGroup implements Rule {
       Optional<String> named = named(offsets.group());
       Optional<String> own = offsets.polled().flatMap(OffsetsForForeignGroup::groupOf);
       if (named.isPresent() && own.isPresent() && !named.equals(own)) {
-        problems.add(otherGroup(offsets, named.get(), own.get()));
+        problems.add(otherGroup(offsets, named.get(), own.get(), application));
       } else if (offsets.foreign() && offsets.polled().isPresent()) {
         problems.add(otherConsumer(offsets));
       }
@@ -67,7 +67,8 @@ public final class OffsetsForForeignGroup implements Rule {
     return groups.size() == 1 ? groups.iterator().next() : Optional.empty();
   }
 
-  private static Problem otherGroup(TransactionalOffsets offsets, String named, String own) {
+  private static Problem otherGroup(
+      TransactionalOffsets offsets, String named, String own, KafkaApplication application) {
     return Problem.at(
             offsets.site(),
             "Offsets are sent for group '%s', but the consumer is in group '%s'."
@@ -75,7 +76,10 @@ public final class OffsetsForForeignGroup implements Rule {
         .withWhy(
             "The consumer's own group never advances, so a restart processes everything"
                 + " again.")
-        .withFix("Pass consumer.groupMetadata() to sendOffsetsToTransaction().")
+        .withFix(
+            application.versions().hasGroupMetadataAt(offsets.site())
+                ? "Pass consumer.groupMetadata() to sendOffsetsToTransaction()."
+                : "Pass the consumer's group.id to sendOffsetsToTransaction().")
         .withRelated(offsets.polled().orElseThrow().creation(), "the consumer")
         .withPath(offsets.path());
   }

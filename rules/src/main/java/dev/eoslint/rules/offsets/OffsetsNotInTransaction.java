@@ -43,10 +43,6 @@ import java.util.List;
 @Needs(FlowTrait.TRANSACTION)
 public final class OffsetsNotInTransaction implements Rule {
 
-  private static final String SEND_OFFSETS =
-      "Call producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata())"
-          + " before commitTransaction(), and commit offsets nowhere else.";
-
   @Override
   public List<Problem> judge(KafkaApplication application) {
     List<Problem> problems = new ArrayList<>(ofTransactionsWithoutOffsets(application));
@@ -67,7 +63,7 @@ public final class OffsetsNotInTransaction implements Rule {
           .filter(transaction -> !clusters.commitInOrder(transaction.begin()))
           .map(transaction ->
               clusters
-                  .ofOffsets(transaction.begin(), SEND_OFFSETS)
+                  .ofOffsets(transaction.begin(), fix(transaction, application))
                   .addTo(problem(pipeline, transaction)))
           .ifPresent(problems::add);
       problems.addAll(ContainerOffsets.problems(pipeline, application));
@@ -89,8 +85,9 @@ public final class OffsetsNotInTransaction implements Rule {
   /** Offsets that are sent at the wrong moment are another rule's. */
   private static boolean sendsOffsetsNearby(
       TransactionScope transaction, KafkaApplication application) {
-    return application.protocol().calls(ProducerCall.Kind.SEND_OFFSETS).stream()
-        .anyMatch(call -> isOutside(call, transaction) || isPerhapsInside(call, transaction));
+    return application.protocol().maySendOffsetsIn(transaction.begin())
+        || application.protocol().calls(ProducerCall.Kind.SEND_OFFSETS).stream()
+            .anyMatch(call -> isOutside(call, transaction));
   }
 
   private static boolean isOutside(ProducerCall call, TransactionScope transaction) {
@@ -99,17 +96,15 @@ public final class OffsetsNotInTransaction implements Rule {
             || (call.producer().isPresent() && call.producer().equals(transaction.producer())));
   }
 
-  private static boolean isPerhapsInside(ProducerCall call, TransactionScope transaction) {
-    return call.before(ProducerState.InTransaction.class).stream()
-        .anyMatch(open ->
-            open.begin().equals(transaction.begin())
-                && !call.isAlways(ProducerState.InTransaction.class));
-  }
-
   /** A consumer whose positions the code keeps itself needs no offsets of a group. */
   private static boolean usesGroup(Consumer consumer) {
     boolean named = consumer.configs().stream().anyMatch(config -> config.mentions(Keys.GROUP_ID));
     return !consumer.keepsPositions() && (consumer.subscribes() || named);
+  }
+
+  private static String fix(TransactionScope transaction, KafkaApplication application) {
+    return "Call producer.%s before commitTransaction(), and commit offsets nowhere else."
+        .formatted(application.versions().sendOffsetsAt(transaction.begin()));
   }
 
   private static Problem problem(Pipeline pipeline, TransactionScope transaction) {

@@ -31,7 +31,6 @@ import java.util.Optional;
 @Needs
 public final class SendOffsetsOverloadRemoved implements Rule {
 
-  private static final KafkaVersion FIRST_WITH_METADATA = KafkaVersion.of(2, 5);
   private static final KafkaVersion DEPRECATED = KafkaVersion.of(3, 0);
   private static final KafkaVersion REMOVED = KafkaVersion.of(4, 0);
 
@@ -40,8 +39,7 @@ public final class SendOffsetsOverloadRemoved implements Rule {
     return application.protocol().offsets().stream()
         .filter(
             offsets -> offsets.group() instanceof GroupReference.GroupId group && !group.passedOn())
-        .filter(offsets ->
-            application.versions().at(offsets.site()).isMinorOrLater(FIRST_WITH_METADATA))
+        .filter(offsets -> application.versions().hasGroupMetadataAt(offsets.site()))
         .map(offsets -> problem(offsets, application.versions().shownAt(offsets.site())))
         .toList();
   }

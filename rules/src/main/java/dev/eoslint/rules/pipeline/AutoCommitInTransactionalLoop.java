@@ -186,11 +186,11 @@ public final class AutoCommitInTransactionalLoop implements Rule {
       problem =
           problem
               .withFix(
-                  fix(auto, transaction).replaceFirst("\\.?$", ".")
+                  fix(auto, transaction, application).replaceFirst("\\.?$", ".")
                       + " Leave it on for the other loop, which has no commit but auto-commit.")
               .withRelated(other.get(), "polls with the same settings and commits nothing itself");
     } else {
-      problem = problem.withFix(fix(auto, transaction));
+      problem = problem.withFix(fix(auto, transaction, application));
     }
     return AutoCommit.isCommittedOtherwise(pipeline) && !auto.isByFramework()
         ? problem.withIntent(setting.forReader(turnOff(setting), pipeline))
@@ -208,15 +208,17 @@ public final class AutoCommitInTransactionalLoop implements Rule {
   }
 
   /** Without auto-commit, a poll loop that sends no offsets would commit none at all. */
-  private static String fix(AutoCommit auto, TransactionScope transaction) {
+  private static String fix(
+      AutoCommit auto, TransactionScope transaction, KafkaApplication application) {
     boolean commitsNothing =
         transaction.kind() == TransactionScope.Kind.PRODUCER_CALLS
-            && transaction.offsetCommits().isEmpty();
+            && transaction.offsetCommits().isEmpty()
+            && !application.protocol().maySendOffsetsIn(transaction.begin());
     return commitsNothing
         ? auto.disable()
             .text(
-                ", and call sendOffsetsToTransaction(offsets, consumer.groupMetadata())"
-                    + " before commitTransaction().")
+                ", and call %s before commitTransaction()."
+                    .formatted(application.versions().sendOffsetsAt(transaction.begin())))
         : auto.remedy().orElseGet(auto.disable()::text);
   }
 }

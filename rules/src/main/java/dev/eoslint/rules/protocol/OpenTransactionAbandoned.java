@@ -64,7 +64,7 @@ public final class OpenTransactionAbandoned implements Rule {
 
   private static String fix(AbandonedTransaction abandoned) {
     return switch (abandoned.means()) {
-      case CLOSED_AT_ONCE -> "Give close() time to abort: close(Duration.ofSeconds(10)).";
+      case CLOSED_AT_ONCE -> "Give close() time to abort, such as 10 seconds.";
       case CLOSED_AT_ONCE_BY_OTHER_THREAD -> "Stop the producing thread first.";
       case PROCESS_EXITS, PROCESS_HALTS ->
           "Call producer.close() first; it aborts the open transaction.";

@@ -3,6 +3,7 @@ package dev.eoslint.rules.protocol;
 import dev.eoslint.analyzer.model.CheckpointedJob;
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -147,7 +148,7 @@ public final class TransactionalApiWithoutId implements Rule {
         .withWhy("The call throws IllegalStateException.")
         .withSeverity(reached.isComplete() ? Severity.ERROR : Severity.WARNING)
         .withProof(onlySendsInTransactions(producer, application) ? Proof.COMPLETE : reached)
-        .withFix(fix(producer))
+        .withFix(fix(producer, application))
         .withRelated(
             producer.configs().get(0).siteOfMissing(producer.creation()),
             "the producer's configuration")
@@ -156,11 +157,18 @@ public final class TransactionalApiWithoutId implements Rule {
   }
 
   /** A plain properties file expands no variables, so all instances would share an id in it. */
-  private static String fix(Producer producer) {
+  private static String fix(Producer producer, KafkaApplication application) {
+    boolean byPartition = FencingById.of(producer, application).isPresent();
     SettingFix setting =
         SettingFix.set(
-            producer, producer.configs().get(0), Keys.TRANSACTIONAL_ID, "<service>-<instance>");
-    String unique = ", unique to each instance and stable across restarts.";
+            producer,
+            producer.configs().get(0),
+            Keys.TRANSACTIONAL_ID,
+            byPartition ? "<service>-<partition>" : "<service>-<instance>");
+    String unique =
+        byPartition
+            ? ", with a producer for each input partition."
+            : ", unique to each instance and stable across restarts.";
     String id =
         setting.syntax() == SettingFix.Syntax.PROPERTIES
                 && setting.name().equals(Keys.TRANSACTIONAL_ID)

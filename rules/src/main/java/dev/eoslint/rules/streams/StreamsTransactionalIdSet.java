@@ -77,7 +77,9 @@ public final class StreamsTransactionalIdSet implements Rule {
                           .formatted(
                               removal,
                               configured
-                                  .set(Keys.PROCESSING_GUARANTEE, "exactly_once_v2")
+                                  .set(
+                                      Keys.PROCESSING_GUARANTEE,
+                                      configured.whole().versions().exactlyOnceAt(id.site()))
                                   .clause()))));
     }
     return Optional.empty();

@@ -47,6 +47,13 @@ public record TransactionProtocol(
     return calls.stream().filter(call -> call.kind() == kind).toList();
   }
 
+  /** Returns whether some path sends offsets in the transaction that begins at {@code begin}. */
+  public boolean maySendOffsetsIn(Site begin) {
+    return calls(ProducerCall.Kind.SEND_OFFSETS).stream()
+        .flatMap(call -> call.before(ProducerState.InTransaction.class).stream())
+        .anyMatch(open -> open.begin().equals(begin));
+  }
+
   /** Returns the polling faults of one kind. */
   public List<PollingFault> pollingFaults(PollingFault.Kind kind) {
     return pollingFaults.stream().filter(fault -> fault.kind() == kind).toList();

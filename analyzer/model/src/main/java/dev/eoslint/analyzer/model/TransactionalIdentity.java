@@ -31,6 +31,8 @@ public record TransactionalIdentity(
     BY_GROUP,
     /** Only by an id that holds the partition, and is the same in all instances. */
     BY_SHARED_ID,
+    /** Only by a successor with the same id, which holds no partition. */
+    BY_REUSED_ID,
     /** It depends on a version that the build does not show. */
     UNKNOWN,
     /** The id holds the partition only with a factory, a mode or a version that was not found. */

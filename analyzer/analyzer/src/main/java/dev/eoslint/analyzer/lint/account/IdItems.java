@@ -80,7 +80,7 @@ record IdItems(KafkaApplication application, MainFindings findings, List<Deploym
       // UndecidedSettings names the expression at which the value is lost, unless that is in a jar.
       return Stream.of(
               Items.IDS
-                  .notChecked(UnknownIds.gap(id))
+                  .notChecked(UnknownIds.gap(id, application))
                   .withCureSeen(new UniqueParts(id).includeOutsidePart()))
           .filter(any -> site.library().isPresent());
     } else if (id.fencing() == TransactionalIdentity.Fencing.UNTRACED) {
@@ -90,14 +90,14 @@ record IdItems(KafkaApplication application, MainFindings findings, List<Deploym
               "The prefix is the same in every instance. That is safe only with an id for each partition, which depends on Spring Kafka's version and on the container's producer factory and mode. Not all of these were found.",
               Items.review("each container with this prefix has ids for each partition")));
     } else if (Provenance.differs(id.value())) {
-      return Stream.of(new UniqueParts(id).item());
+      return Stream.of(new UniqueParts(id).item(application));
     }
     return Stream.of(
         Environments.holdsInProduction(producer, id)
             ? Items.IDS.notChecked(
                 site,
                 "The transactional id is not seen to differ between instances.",
-                UnknownIds.ADD_UNIQUE_PART)
+                UnknownIds.stepFor(id, List.of(), application))
             : Items.IDS.setAside(
                 site,
                 "This constant id is taken for development, since another profile replaces it."));

@@ -67,7 +67,8 @@ record StreamsItems(KafkaApplication application, EffectItems effects) {
                         .notChecked(
                             guarantee,
                             "Kafka Streams sets isolation.level only under exactly-once, which processing.guarantee may not be.",
-                            "Set processing.guarantee to the constant exactly_once_v2 on every path and in every profile, after all other settings.")
+                            "Set processing.guarantee to the constant %s on every path and in every profile, after all other settings."
+                                .formatted(application.versions().exactlyOnceAt(guarantee)))
                     : new Items(MainCheck.of(setting))
                         .passed(
                             guarantee,

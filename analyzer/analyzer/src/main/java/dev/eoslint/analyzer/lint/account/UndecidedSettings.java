@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.AssumedSettings;
 import dev.eoslint.analyzer.model.ClassPathAdvice;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.CoverageGap;
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.GapSubject;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -130,7 +131,7 @@ public record UndecidedSettings(
     return UnknownIds.in(application)
         .filter(identity -> reported.test(identity.site()) && identity.site().library().isEmpty())
         .flatMap(identity -> {
-          CoverageGap plain = UnknownIds.gap(identity);
+          CoverageGap plain = UnknownIds.gap(identity, application);
           return gap(
               identity.prefix() ? "The transaction id prefix" : "The " + ID,
               LostSetting.ofId(identity),
@@ -161,7 +162,10 @@ public record UndecidedSettings(
                         "The " + ID,
                         lost,
                         producer.creation(),
-                        "Set it after all other settings of the producer, with a part that is unique to each instance.")
+                        FencingById.adviceOr(
+                            "Set it after all other settings of the producer, with a part that is unique to each instance.",
+                            producer,
+                            application))
                         .stream()))
         .map(gap ->
             new Undecided(MainSetting.TRANSACTIONAL_ID, gap, List.of(), Optional.empty(), false));

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.knowledge.names.Folders;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.PassGrounds;
 import dev.eoslint.analyzer.model.Provenance;
 import dev.eoslint.analyzer.model.Site;
@@ -18,25 +19,25 @@ import java.util.stream.Stream;
 record UniqueParts(TransactionalIdentity id) {
 
   /** Returns the item of the id. */
-  CheckedItem item() {
+  CheckedItem item(KafkaApplication application) {
     return provenIn(id.value())
         .map(part ->
             Items.IDS.passed(
                 id.site(),
                 PassGrounds.OfId.UNIQUE_PART,
                 "The id differs between instances, since it includes %s.".formatted(part)))
-        .orElseGet(() -> doubt().withCureSeen(includeOutsidePart()));
+        .orElseGet(() -> doubt(application).withCureSeen(includeOutsidePart()));
   }
 
-  private CheckedItem doubt() {
+  private CheckedItem doubt(KafkaApplication application) {
     return partsOf(id.value())
-        .flatMap(part -> doubtOn(part).stream())
+        .flatMap(part -> doubtOn(part, application).stream())
         .findFirst()
         .orElseGet(() ->
             Items.IDS.notChecked(
                 id.site(),
                 "The id is one of several values, and not all are seen to differ between instances.",
-                UnknownIds.ADD_UNIQUE_PART));
+                UnknownIds.stepFor(id, List.of(), application)));
   }
 
   /**
@@ -111,14 +112,15 @@ record UniqueParts(TransactionalIdentity id) {
     return Environments.isDevelopment(Folders.name(site.file()));
   }
 
-  private Optional<CheckedItem> doubtOn(Value part) {
+  private Optional<CheckedItem> doubtOn(Value part, KafkaApplication application) {
     if (part instanceof Value.PerInstance guess) {
       return guess
           .guessedFrom()
           .map(name ->
               ofVariable(
                   "Only its name suggests that %s differs between instances.".formatted(name),
-                  name));
+                  name,
+                  application));
     } else if (part instanceof Value.External variable
         && Provenance.differs(variable)
         && !id.keepsDefaultOf(variable.name())) {
@@ -126,19 +128,21 @@ record UniqueParts(TransactionalIdentity id) {
           ofVariable(
               "The id is unique only by the default of %s, which a file may replace."
                   .formatted(variable.name()),
-              variable.name()));
+              variable.name(),
+              application));
     }
     return part instanceof Value.Random random && random.coarse()
         ? Optional.of(
             Items.IDS.notChecked(
                 id.site(),
                 "Several instances can get the same value from %s.".formatted(random.evidence()),
-                UnknownIds.ADD_UNIQUE_PART))
+                UnknownIds.stepFor(id, List.of(), application)))
         : Optional.empty();
   }
 
-  private CheckedItem ofVariable(String reason, String name) {
-    return Items.IDS.notChecked(id.site(), reason, UnknownIds.stepFor(List.of(name)));
+  private CheckedItem ofVariable(String reason, String name, KafkaApplication application) {
+    return Items.IDS.notChecked(
+        id.site(), reason, UnknownIds.stepFor(id, List.of(name), application));
   }
 
   /** Returns {@code value} and all that is in it, the outer first. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.lint.account;
 
 import dev.eoslint.analyzer.model.CoverageGap;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.Provenance;
@@ -12,14 +13,14 @@ import java.util.stream.Stream;
 
 /** The transactional ids of which the sources do not show whether they differ between instances. */
 public final class UnknownIds {
-  static final String ADD_UNIQUE_PART =
+  private static final String ADD_UNIQUE_PART =
       "Add a part that is unique to each instance, such as the variable HOSTNAME with a random default.";
 
   private UnknownIds() {}
 
   /** Returns a gap for each such id. */
   public static Stream<CoverageGap> gaps(KafkaApplication application) {
-    return in(application).map(UnknownIds::gap).distinct();
+    return in(application).map(id -> gap(id, application)).distinct();
   }
 
   static Stream<TransactionalIdentity> in(KafkaApplication application) {
@@ -63,20 +64,27 @@ public final class UnknownIds {
                                 && Environments.holdsInProduction(producer, other))));
   }
 
-  static CoverageGap gap(TransactionalIdentity identity) {
+  static CoverageGap gap(TransactionalIdentity identity, KafkaApplication application) {
     String subject = identity.prefix() ? "transaction id prefix" : "transactional.id";
     return new CoverageGap(
         identity.site(),
         CoverageGap.Kind.UNKNOWN_SETTING,
         "The value of the %s is not known, so instances may share it.".formatted(subject),
-        stepFor(identity.value().variables()));
+        stepFor(identity, identity.value().variables(), application));
   }
 
-  /** Returns what makes an id with these variables unique. */
-  static String stepFor(List<String> variables) {
-    return variables.isEmpty()
-        ? ADD_UNIQUE_PART
-        : "Set %s from the pod name in a deployment file, or add the variable HOSTNAME to the id."
-            .formatted(String.join(" or ", variables));
+  /** Returns what makes an id with these variables unique, without ending its fencing. */
+  static String stepFor(
+      TransactionalIdentity id, List<String> variables, KafkaApplication application) {
+    return application.producers().stream()
+        .filter(producer -> producer.identities().contains(id))
+        .flatMap(producer -> FencingById.of(id, producer, application).stream())
+        .findFirst()
+        .map(FencingById::advice)
+        .orElseGet(() ->
+            variables.isEmpty()
+                ? ADD_UNIQUE_PART
+                : "Set %s from the pod name in a deployment file, or add the variable HOSTNAME to the id."
+                    .formatted(String.join(" or ", variables)));
   }
 }

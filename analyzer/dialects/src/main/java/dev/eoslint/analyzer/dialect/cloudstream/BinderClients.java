@@ -150,13 +150,17 @@ final class BinderClients {
     return uses.stream().anyMatch(use -> use.binding().name().equals(binding));
   }
 
+  ListenerIds listenerIds() {
+    return ListenerIds.of(module, Set.of());
+  }
+
   private static ClientFact client(Site creation, List<ClientConfig> configs) {
     return new ClientFact(creation, Framework.SPRING_CLOUD_STREAM, configs);
   }
 
   /** Adds what depends on all bindings: the ids in use, and the properties that reach none. */
   void finish() {
-    ListenerIds ids = ListenerIds.of(module, Set.of());
+    ListenerIds ids = listenerIds();
     if (ids.mayBePerPartition(ListenerIds.Listener.OF_RECORDS)) {
       var fencing = ids.fencingOf(ListenerIds.Listener.OF_RECORDS);
       transactingInListeners.stream()

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.cloudstream;
 
 import dev.eoslint.analyzer.dialect.cloudstream.binding.AckMode;
 import dev.eoslint.analyzer.dialect.cloudstream.binding.BindingView;
+import dev.eoslint.analyzer.dialect.spring.factory.ListenerIds;
 import dev.eoslint.analyzer.facts.Wording;
 import dev.eoslint.analyzer.model.Explanation;
 
@@ -10,12 +11,13 @@ final class CloudStreamWording {
   private static final String TRANSACTIONAL_BINDER =
       "spring.cloud.stream.kafka.binder.transaction.transaction-id-prefix";
 
-  /** How a binding's container gets a transaction manager, without a final period. */
-  static final String MAKE_TRANSACTIONAL =
-      "Set %s to a prefix that is unique to each instance, and send through the binder"
-          .formatted(TRANSACTIONAL_BINDER);
-
   private CloudStreamWording() {}
+
+  /** Returns how a binding's container gets a transaction manager, without a final period. */
+  static String makeTransactional(ListenerIds ids) {
+    return "Set %s to %s, and send through the binder"
+        .formatted(TRANSACTIONAL_BINDER, ids.prefixToAdvise());
+  }
 
   static Wording ofListener(BindingView input) {
     String deadLetters =

@@ -135,7 +135,9 @@ record Inputs(
       if (binders.isComplete() && !binders.code().mentions("ListenerContainerCustomizer")) {
         pipeline.drivenBy(
             new ContainerFact(
-                Optional.empty(), Optional.empty(), CloudStreamWording.MAKE_TRANSACTIONAL));
+                Optional.empty(),
+                Optional.empty(),
+                CloudStreamWording.makeTransactional(clients.listenerIds())));
       }
       return pipeline;
     }

@@ -251,10 +251,7 @@ final class TemplateSemantics implements LibrarySemantics {
       return AbstractValue.opaque();
     }
     boolean placed =
-        facts.addToEnclosing(
-            new Action.OffsetCommit(
-                invocation.site(), Action.Means.TRANSACTION, invocation.frame().path()),
-            invocation.frame());
+        facts.addToEnclosing(OffsetTransfers.commitThrough(invocation), invocation.frame());
     if (!placed) {
       facts.containers().addUnclear(invocation.site());
     }

@@ -352,7 +352,7 @@ final class TopologyFlows {
       flow.leavesOpen(
           site,
           "Kafka Streams rejects this value of %s.".formatted(GUARANTEE),
-          "Set it to exactly_once_v2 or at_least_once.",
+          "Set it to %s or at_least_once.".formatted(module.versions().exactlyOnceAt(site)),
           "invalid-guarantee-value");
     } else {
       flow.state(

@@ -188,7 +188,8 @@ public record LoopEvidence(FlowCode code, PollLoop loop, Search search, FactColl
 
   private static Grounds group(OffsetsFact offsets) {
     Site site = offsets.site();
-    String remedy = "Pass consumer.groupMetadata(), read after the poll.";
+    String remedy =
+        "Pass consumer.groupMetadata(), read after the poll. It exists since Kafka 2.5.";
     if (offsets.foreign()) {
       return Grounds.broken(
           Harm.DUPLICATE, site, "The offsets are committed for the group of another consumer.");

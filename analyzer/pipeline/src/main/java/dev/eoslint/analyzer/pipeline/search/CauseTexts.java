@@ -125,7 +125,7 @@ public final class CauseTexts {
               Doubt.LOSS_AND_DUPLICATE,
               site,
               "These offsets could not be traced to the polled records.",
-              "Use records.nextOffsets(), or the offset of each partition's last record plus one.");
+              "Use the offset of each partition's last record plus one, or records.nextOffsets() since Kafka 4.0.");
       case UNKNOWN_SEEK ->
           Grounds.open(
               Doubt.LOSS_AND_DUPLICATE,
@@ -137,7 +137,7 @@ public final class CauseTexts {
               Doubt.DUPLICATE,
               site,
               "This seek goes to the beginning, so committed records may be processed again.",
-              "Seek to the committed offsets, or check that the processing is safe to repeat.");
+              "Remove it, or check that the processing is safe to repeat. After an abort, a poll loop seeks to the committed offsets, and a listener throws.");
       case UNKNOWN_INDEX ->
           Grounds.open(
               Doubt.LOSS,

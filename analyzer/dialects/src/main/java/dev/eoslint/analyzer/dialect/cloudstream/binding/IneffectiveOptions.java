@@ -121,7 +121,7 @@ public final class IneffectiveOptions {
                 prefix,
                 "the topology does not use transactions",
                 "Kafka Streams has transactions of its own, and its binder does not read this prefix.",
-                "Remove it, and set %s.streams.binder.configuration.processing.guarantee to exactly_once_v2."
+                "Remove it, and set %s.streams.binder.configuration.processing.guarantee to exactly_once_v2 (exactly_once before Kafka 3.0)."
                     .formatted(BindingView.KAFKA)));
   }
 

@@ -79,11 +79,16 @@ public record OffsetTransfers(FactCollector facts) {
    * method.
    */
   public void sendThrough(Optional<ClientFact> producer, Invocation invocation) {
-    note(
-        new Action.OffsetCommit(
-            invocation.site(), Action.Means.TRANSACTION, invocation.frame().path()),
-        producer,
-        invocation);
+    note(commitThrough(invocation), producer, invocation);
+  }
+
+  /** Returns the commit of such a call. Without a second argument, it passes the group id. */
+  public static Action.OffsetCommit commitThrough(Invocation invocation) {
+    boolean byId = invocation.arguments().size() < 2 || isGroupId(invocation.argumentOrOpaque(1));
+    return new Action.OffsetCommit(
+        invocation.site(),
+        byId ? Action.Means.TRANSACTION_WITH_GROUP_ID : Action.Means.TRANSACTION,
+        invocation.frame().path());
   }
 
   private void note(
@@ -123,7 +128,7 @@ public record OffsetTransfers(FactCollector facts) {
           : Action.Means.TRANSACTION_WITH_GROUP_METADATA;
     }
     boolean bare = invocation.state().object(group, LibraryObject.class).isPresent();
-    return bare || group instanceof AbstractValue.Scalar
+    return bare || isGroupId(group)
         ? Action.Means.TRANSACTION_WITH_GROUP_ID
         : Action.Means.TRANSACTION;
   }
@@ -146,15 +151,16 @@ public record OffsetTransfers(FactCollector facts) {
         state.object(group, LibraryObject.class).flatMap(LibraryObject::creation);
     if (creation.isPresent() && state.attribute(group, OffsetSemantics.GROUP_ID).isPresent()) {
       return new GroupReference.Bare(creation.get(), namedGroup(group, state));
-    } else if (group instanceof AbstractValue.Scalar || isText(group)) {
+    } else if (isGroupId(group)) {
       return new GroupReference.GroupId(group.asValue(), isPassedOn(group, invocation));
     }
     return new GroupReference.Unseen();
   }
 
-  private static boolean isText(AbstractValue group) {
-    return group instanceof AbstractValue.Opaque opaque
-        && opaque.type().filter(type -> type.is("java.lang.String")).isPresent();
+  private static boolean isGroupId(AbstractValue group) {
+    return group instanceof AbstractValue.Scalar
+        || (group instanceof AbstractValue.Opaque opaque
+            && opaque.type().filter(type -> type.is("java.lang.String")).isPresent());
   }
 
   /** A decorator of a producer has the same method and leaves the group to its caller. */

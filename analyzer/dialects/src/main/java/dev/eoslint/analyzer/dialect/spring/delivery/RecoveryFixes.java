@@ -25,6 +25,10 @@ import java.util.stream.Collectors;
 /** Says how one listener container can keep its failed records. */
 final class RecoveryFixes {
   private static final KafkaVersion DEFAULT_ERROR_HANDLER = new KafkaVersion(2, 8, 0);
+
+  /** The proofs run no pasted code on an older release, which therefore gets only words. */
+  private static final KafkaVersion OLDEST_WITH_PROVEN_CODE = new KafkaVersion(2, 8, 0);
+
   private static final String COMMITS = ", so the container's transaction commits.";
 
   /**
@@ -184,7 +188,8 @@ final class RecoveryFixes {
     if (container.transactional()) {
       Need single = Precondition.SINGLE_RECORDS.is(container.takesSingleRecords());
       List<CandidateFix> candidates = new ArrayList<>();
-      for (Template template : templates) {
+      for (Template template :
+          isBefore(OLDEST_WITH_PROVEN_CODE) ? List.<Template>of() : templates) {
         candidates.add(
             CandidateFix.inJava(
                 text,

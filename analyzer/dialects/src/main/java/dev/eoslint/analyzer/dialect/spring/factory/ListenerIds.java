@@ -77,10 +77,20 @@ public record ListenerIds(
     if (version.isEmpty()) {
       return Fencing.UNKNOWN;
     }
-    return possibleModes(listener)
-            .anyMatch(modes -> arePerPartition(listener, modes) && fencesById(modes))
-        ? Fencing.BY_SHARED_ID
+    if (possibleModes(listener)
+        .anyMatch(modes -> arePerPartition(listener, modes) && fencesById(modes))) {
+      return Fencing.BY_SHARED_ID;
+    }
+    return possibleModes(listener).anyMatch(this::fencesById)
+        ? Fencing.BY_REUSED_ID
         : Fencing.BY_GROUP;
+  }
+
+  /** Returns what a new prefix must be like, so that it fences the zombies of listeners. */
+  public String prefixToAdvise() {
+    return fencingOf(Listener.OF_RECORDS) == Fencing.BY_SHARED_ID
+        ? "a prefix, which must be constant if listeners use it"
+        : "a prefix that is unique to each instance";
   }
 
   private boolean fencesById(ContainerModes modes) {

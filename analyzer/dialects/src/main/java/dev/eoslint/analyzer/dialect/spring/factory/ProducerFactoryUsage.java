@@ -143,10 +143,12 @@ public final class ProducerFactoryUsage {
     List<Fencing> all = listeners.stream().map(ids::fencingOf).toList();
     if (all.contains(Fencing.UNKNOWN)) {
       return Fencing.UNKNOWN;
+    } else if (perPartition && all.contains(Fencing.BY_SHARED_ID)) {
+      return Fencing.BY_SHARED_ID;
     }
-    return perPartition && all.contains(Fencing.BY_SHARED_ID)
-        ? Fencing.BY_SHARED_ID
-        : Fencing.BY_GROUP;
+    return all.stream().allMatch(Fencing.BY_GROUP::equals)
+        ? Fencing.BY_GROUP
+        : Fencing.BY_REUSED_ID;
   }
 
   /** Returns the prefixes of a factory with these configurations. */

@@ -240,7 +240,7 @@ public final class TransactionRequirements implements CallObserver {
                 doubt));
   }
 
-  private static DeliveryHazard.FactoryWithoutPrefix withoutPrefix(
+  private DeliveryHazard.FactoryWithoutPrefix withoutPrefix(
       Use use, Optional<String> profile, Optional<String> doubt) {
     Site configuration = use.factory().creation();
     boolean fromProperties = !configuration.isInCode() || profile.isPresent();
@@ -256,9 +256,8 @@ public final class TransactionRequirements implements CallObserver {
         use.operation() + profile.map(" in the profile '%s'"::formatted).orElse(""),
         configuration,
         fromProperties,
-        action
-            + " a prefix that is unique to each instance. All sends of the factory then need a"
-            + " transaction.",
+        "%s %s. All sends of the factory then need a transaction."
+            .formatted(action, ListenerIds.of(module, Set.of()).prefixToAdvise()),
         doubt);
   }
 

@@ -245,7 +245,11 @@ record ListenerContainers(
                         && bean.type().name().startsWith("org.springframework.transaction."));
   }
 
-  /** Returns how a listener gets into a transaction of its container, without a final period. */
+  /**
+   * Returns how a listener gets into a transaction of its container, without a final period. It
+   * names the factory in words, since a manager throws on one without transactions, and the sends
+   * of any other factory would not join.
+   */
   private String managerFix(Listener listener, boolean configuredByBoot) {
     String fix = configuredByBoot ? declareManager() : passManager();
     return ProxyAnnotations.async(listener.method()).isEmpty()
@@ -254,10 +258,10 @@ record ListenerContainers(
   }
 
   private String declareManager() {
-    return "Declare a bean of exactly KafkaTransactionManager<Object, Object>, "
+    return "Declare a bean of exactly KafkaTransactionManager<Object, Object> on the template's transactional factory, "
         + (hasManagerBean() || !disturbsDatabase()
             ? "which Spring Boot gives to its containers"
-            : "and the database's manager as a @Primary bean named transactionManager");
+            : "and the database's manager as the @Primary bean transactionManager");
   }
 
   /** Returns the fix for an own factory, which needs no bean that could displace the database's. */
@@ -269,10 +273,10 @@ record ListenerContainers(
             ? "setTransactionManager"
             : "setKafkaAwareTransactionManager";
     return (hasManagerBean()
-                ? "Pass the KafkaTransactionManager bean to the container properties with %s()"
-                : "Call %s(new KafkaTransactionManager<>(producerFactory)) on the container properties")
+                ? "Pass the KafkaTransactionManager bean of the template's factory to ContainerProperties.%s()"
+                : "Pass a KafkaTransactionManager on the template's transactional factory to ContainerProperties.%s()")
             .formatted(setter)
-        + (version.isEmpty() ? " (setTransactionManager() before Spring Kafka 3.2)" : "");
+        + (version.isEmpty() ? " (setTransactionManager() before 3.2)" : "");
   }
 
   private boolean hasManagerBean() {
