@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.dialect.effect.sql;
 
 import dev.eoslint.analyzer.dialect.effect.condition.Change;
+import dev.eoslint.analyzer.dialect.effect.condition.Rematch;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.LibraryName;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** The assignments of a {@code SET} clause. */
@@ -23,6 +25,26 @@ final class Assignments {
   private static final Set<String> BOUNDING = Set.of("greatest", "least");
 
   static final Set<String> DEFAULTING = Set.of("coalesce", "ifnull", "nvl", "isnull");
+
+  /** The words and operators by which a value can leave its column as it is. */
+  private static final Set<String> CHOOSING =
+      Set.of(
+          "case",
+          "if",
+          "iif",
+          "decode",
+          "nullif",
+          "greatest",
+          "least",
+          "sign",
+          "is",
+          "=",
+          "<>",
+          "!=",
+          "<",
+          "<=",
+          ">",
+          ">=");
 
   /** One assignment. */
   private record Assignment(Token target, Tokens value) {}
@@ -76,33 +98,56 @@ final class Assignments {
   }
 
   /**
-   * Returns the condition under which each value changes its column again. That of {@code n =
-   * IF(test, n + 1, n)} is the test, and any other has no tokens.
+   * Returns, for each value, whether a retry changes its column again.
+   *
+   * @param meets says whether a retry meets a test, such as that of {@code n = IF(test, n + 1, n)}
    */
-  List<Tokens> conditionsOfValues() {
+  List<Rematch> rematchesOfValues(Function<Tokens, Rematch> meets) {
     return all.stream()
         .filter(each -> !onlyChooses(each) || readsChange(each))
-        .map(this::conditionOf)
+        .map(each -> rematchOf(each, meets))
         .toList();
   }
 
-  private Tokens conditionOf(Assignment assignment) {
+  /**
+   * A condition in another form is not evaluated, and may hold a retry off if it tests a change.
+   */
+  private Rematch rematchOf(Assignment assignment, Function<Tokens, Rematch> meets) {
+    Token target = assignment.target();
     Tokens value = assignment.value().withoutCasts();
-    List<Tokens> parts = List.of();
+    List<Tokens> parts = testAndBranches(value);
+    if (parts.size() == 3 && isOldValue(parts.get(2), target)) {
+      return meets.apply(parts.getFirst());
+    }
+    boolean testsOwnValue =
+        parts.size() == 3
+            && isOldValue(parts.get(1), target)
+            && mentionsTarget(new Assignment(target, parts.getFirst()));
+    return testsOwnValue || (readsChange(assignment) && hasCondition(value))
+        ? Rematch.UNKNOWN
+        : Rematch.AS_BEFORE;
+  }
+
+  /** Returns the test and the values of an {@code IF}, or of a {@code CASE} with one test. */
+  private static List<Tokens> testAndBranches(Tokens value) {
     if (value.function().equals("if")) {
-      parts = value.inside(1).split(",");
+      return value.inside(1).split(",");
     } else if (value.isWord(0, "CASE")
         && value.isWord(1, "WHEN")
         && value.outermost(any -> true).count() == 2
         && value.isWord(value.size() - 1, "END")) {
-      parts =
-          value.between(2, value.size() - 1).split("THEN").stream()
-              .flatMap(part -> part.split("ELSE").stream())
-              .toList();
+      return value.between(2, value.size() - 1).split("THEN").stream()
+          .flatMap(part -> part.split("ELSE").stream())
+          .toList();
     }
-    return parts.size() == 3 && isOldValue(parts.get(2), assignment.target())
-        ? parts.get(0)
-        : value.between(0, 0);
+    return List.of();
+  }
+
+  private static boolean hasCondition(Tokens value) {
+    return IntStream.range(0, value.size())
+        .anyMatch(index ->
+            CHOOSING.stream()
+                .anyMatch(text -> value.isWord(index, text) || value.isSymbol(index, text)));
   }
 
   private Change changeBy(Assignment assignment, SqlOperands operands) {

@@ -40,10 +40,7 @@ record ConditionalWrite(
   /** Returns whether a retry meets a condition under which one of its values changes again. */
   Rematch rematchInValues(Function<String, Optional<Operand>> parameters) {
     return amongOthers(
-        Rematch.ofAny(
-            assignments.conditionsOfValues().stream()
-                .map(test -> ofOwnRow(test, parameters))
-                .toList()));
+        Rematch.ofAny(assignments.rematchesOfValues(test -> ofOwnRow(test, parameters))));
   }
 
   private Rematch amongOthers(Rematch own) {
