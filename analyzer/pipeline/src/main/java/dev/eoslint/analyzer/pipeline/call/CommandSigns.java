@@ -24,7 +24,7 @@ record CommandSigns(Invocation call, Collaborator target) {
    */
   private boolean adds() {
     OperationName name = target.operation(call.method());
-    return name.mayAdd()
+    return name.namesAct()
         || Guess.AMOUNT_CHANGING_METHOD.matches(call.method())
         || (!name.changes()
             && !new CallObjects(call).isGivenClosure()

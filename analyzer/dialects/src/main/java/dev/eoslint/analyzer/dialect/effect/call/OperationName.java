@@ -42,8 +42,9 @@ public record OperationName(List<String> words, Guesser guesser) {
     }
     return adds()
         ? WriteDescription.add("a retry repeats the call")
+            .basedOn(namesAct() ? Basis.CODE : Basis.UNKNOWN_EFFECT)
         : WriteDescription.unknown(
-            mayAdd()
+            namesAct()
                 ? Basis.UNKNOWN_CODE
                 : changes() && !overwrites() ? Basis.UNKNOWN_EFFECT : Basis.SEEMS_REPEATABLE);
   }
@@ -66,14 +67,29 @@ public record OperationName(List<String> words, Guesser guesser) {
 
   /** Returns whether one of its verbs is known to change something. */
   public boolean changes() {
-    return verbs()
-        .anyMatch(verb ->
-            guesser.matches(Guess.ADDING_VERB, verb) || guesser.matches(Guess.CHANGING_VERB, verb));
+    return verbs().anyMatch(this::isChange);
+  }
+
+  private boolean isChange(String verb) {
+    return guesser.matches(Guess.ADDING_VERB, verb) || guesser.matches(Guess.CHANGING_VERB, verb);
   }
 
   /** Returns whether it names a change that is more than an update or an overwrite. */
   public boolean mayAdd() {
     return changes() && !overwrites() && !hasOnly(Guess.UPDATING_VERB);
+  }
+
+  /**
+   * Returns whether it names an act that cannot be repeated, such as {@code charge} or {@code
+   * addPoints}. Only such a name supports a warning: a {@code save} or {@code add} of code that is
+   * not read is often an upsert.
+   */
+  public boolean namesAct() {
+    return mayAdd()
+        && (verbs()
+                .filter(verb -> !guesser.matches(Guess.VAGUE_STORING_VERB, verb))
+                .anyMatch(this::isChange)
+            || Guess.AMOUNT_CHANGING_METHOD.matches(String.join("_", words)));
   }
 
   /** Returns whether it is named like an upsert, a delete or the assignment of a state. */

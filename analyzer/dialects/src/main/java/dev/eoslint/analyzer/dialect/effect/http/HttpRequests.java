@@ -84,9 +84,7 @@ public final class HttpRequests {
     // HTTP lets a PATCH add to what is there, but nearly every one sets values.
     boolean sets =
         verb.get().equals("PATCH")
-            ? namesOf(draft, request)
-                .noneMatch(name ->
-                    OperationName.of(name).mayAdd() || Guess.AMOUNT_CHANGING_METHOD.matches(name))
+            ? namesOf(draft, request).noneMatch(HttpRequests::namesCommand)
             : draft
                 .call()
                 .filter(
@@ -95,6 +93,16 @@ public final class HttpRequests {
     return draft
         .protecting(WriteDescription.add(reason), request)
         .basedOn(expectsConflict || sets ? Basis.SEEMS_REPEATABLE : Basis.CODE);
+  }
+
+  /**
+   * Returns whether the name of a PUT or PATCH is a command such as "reserve" or "addLine". To save
+   * or upload is what such a request does anyway.
+   */
+  static boolean namesCommand(String name) {
+    OperationName operation = OperationName.of(name);
+    return Guess.AMOUNT_CHANGING_METHOD.matches(name)
+        || (operation.mayAdd() && !operation.hasOnly(Guess.STORING_VERB));
   }
 
   /**
@@ -146,7 +154,8 @@ public final class HttpRequests {
             mild
                 ? Basis.SEEMS_REPEATABLE
                 : draft.verb().equals(Optional.of("POST"))
-                        || namesOf(draft, request).anyMatch(name -> OperationName.of(name).mayAdd())
+                        || namesOf(draft, request)
+                            .anyMatch(name -> OperationName.of(name).namesAct())
                     ? Basis.UNKNOWN_CONTENT
                     : Basis.UNKNOWN_EFFECT)
         .carrying(draft.keys(request));

@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.dialect.effect.http;
 
 import dev.eoslint.analyzer.dialect.effect.call.Draft;
-import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.idempotency.BodyKey;
 import dev.eoslint.analyzer.dialect.effect.idempotency.IdempotencyKey;
@@ -53,15 +52,8 @@ record PutRequests(Draft draft, Invocation request, List<String> names) {
         .carrying(draft.keys(request));
   }
 
-  /**
-   * Returns whether a name is a command such as "reserve". To save or upload is what a PUT does.
-   */
   private boolean namesAction(RequestPath path) {
-    return Stream.concat(names.stream(), path.fixedSegments())
-        .anyMatch(name ->
-            Guess.AMOUNT_CHANGING_METHOD.matches(name)
-                || (OperationName.of(name).mayAdd()
-                    && !OperationName.of(name).hasOnly(Guess.STORING_VERB)));
+    return Stream.concat(names.stream(), path.fixedSegments()).anyMatch(HttpRequests::namesCommand);
   }
 
   private boolean carriesAmount(RequestPath path) {

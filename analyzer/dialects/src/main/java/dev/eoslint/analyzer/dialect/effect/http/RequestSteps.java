@@ -296,7 +296,7 @@ public record RequestSteps(
       outcome.report(
           EffectKind.REMOTE_CALL,
           WriteDescription.unknown(
-                  OperationName.of(invocation.method()).mayAdd()
+                  OperationName.of(invocation.method()).namesAct()
                       ? Basis.UNKNOWN_CONTENT
                       : Basis.UNKNOWN_EFFECT)
               .carrying(draft.keys(invocation)));

@@ -121,7 +121,7 @@ record SpringDataQueries(EffectReporter reporter) {
         : annotation(method, "Procedure")
             .map(procedure ->
                 WriteDescription.unknown(
-                    OperationName.of(invocation.method()).mayAdd()
+                    OperationName.of(invocation.method()).namesAct()
                         ? Basis.UNKNOWN_CODE
                         : Basis.UNKNOWN_EFFECT));
   }

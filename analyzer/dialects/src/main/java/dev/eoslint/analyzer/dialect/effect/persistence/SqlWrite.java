@@ -528,7 +528,7 @@ public record SqlWrite(Statement statement, StatementShape shape, Draft draft) {
                     || shape
                         .procedure()
                         .map(OperationName::of)
-                        .filter(OperationName::mayAdd)
+                        .filter(OperationName::namesAct)
                         .isPresent()
                 ? Basis.UNKNOWN_CONTENT
                 : Basis.UNKNOWN_EFFECT);
