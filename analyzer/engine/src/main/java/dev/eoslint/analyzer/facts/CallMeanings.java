@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.record.Recording;
 import dev.eoslint.analyzer.model.CallStep;
+import dev.eoslint.analyzer.model.IdempotencyEvidence;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import java.util.Collections;
@@ -31,6 +32,7 @@ public final class CallMeanings {
   private final Set<Place> undeclaredKeys = new LinkedHashSet<>();
   private final Set<Place> untracedKeys = new LinkedHashSet<>();
   private final Map<Place, Supplier<Optional<String>>> guardDoubts = new LinkedHashMap<>();
+  private final Map<Place, Supplier<List<IdempotencyEvidence>>> unreadLookups = new HashMap<>();
   private final Map<Site, Set<String>> equated = new HashMap<>();
   private final Set<Site> partlyChanged = new LinkedHashSet<>();
   private final Map<Place, UncheckedInsert> uncheckedInserts = new HashMap<>();
@@ -127,6 +129,16 @@ public final class CallMeanings {
         .filter(each -> each.getKey().site().equals(guard))
         .flatMap(each -> each.getValue().get().stream())
         .findFirst();
+  }
+
+  /** Says which lookups may guard an effect in a way that the model checker cannot simulate. */
+  public void followsUnreadLookups(Place effect, Supplier<List<IdempotencyEvidence>> lookups) {
+    unreadLookups.put(effect, lookups);
+  }
+
+  /** Returns what {@link #followsUnreadLookups} has been told, once all code has run. */
+  public List<IdempotencyEvidence> unreadLookupsBefore(Place effect) {
+    return unreadLookups.getOrDefault(effect, List::of).get();
   }
 
   /** Says that a column which {@code query} has read is tested for a value of the record. */

@@ -11,6 +11,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.HarmlessLibraries;
 import dev.eoslint.analyzer.dialect.effect.guard.RememberedIds;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
+import dev.eoslint.analyzer.dialect.effect.guard.UnreadLookups;
 import dev.eoslint.analyzer.dialect.effect.http.GeneratedClients;
 import dev.eoslint.analyzer.dialect.effect.http.IgnoredKeys;
 import dev.eoslint.analyzer.dialect.effect.http.InterfaceClients;
@@ -84,6 +85,7 @@ public final class EffectDialect implements Dialect {
             new RemovedInputs(),
             new Batches(module.facts()),
             new DocumentResults(),
+            new UnreadLookups(module.facts(), reporter.ledger()),
             new StoreLog(module.facts(), reporter.ledger()));
     return new DialectSession() {
       @Override

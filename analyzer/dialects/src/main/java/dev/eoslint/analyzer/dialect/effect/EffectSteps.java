@@ -54,7 +54,7 @@ record EffectSteps(
       case ASKS ->
           store.looksUp(
               step.operands().isEmpty() ? invocation.arguments() : objects.arguments(step));
-      case READS -> store.happens(WriteDescription.read());
+      case READS -> store.reads();
       case BY_POSITION -> outcome.returns(Positional.label(outcome.result(), invocation));
       case REPEATS -> {
         if (Guess.DELETING_METHOD.matches(invocation.method())) {
@@ -129,7 +129,7 @@ record EffectSteps(
     return WriteDescription.unknown(
             mild
                 ? Basis.SEEMS_REPEATABLE
-                : name.mayAdd() ? Basis.UNKNOWN_CONTENT : Basis.UNKNOWN_EFFECT)
+                : name.namesAct() ? Basis.UNKNOWN_CONTENT : Basis.UNKNOWN_EFFECT)
         .carrying(draft.keys(invocation));
   }
 

@@ -90,9 +90,11 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
   }
 
   private void add(Effect effect, Event event, FlowFact flow) {
+    UnreadChecks unread = UnreadChecks.before(event, code);
     new RefutedChecks(search)
-        .before(event)
-        .forEach(check -> flows.guards(effect.site(), effect.path(), check));
+        .before(event).stream()
+            .filter(check -> !unread.include(check.site()))
+            .forEach(check -> flows.guards(effect.site(), effect.path(), check));
     if (effect.repetition() != Effect.Repetition.SAME_END_STATE
         && effect.evidence().stream().noneMatch(IdempotencyEvidence::accepted)) {
       search
@@ -115,14 +117,14 @@ public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup 
                         callback, "it runs only after the Kafka transaction has committed", true)
                     .giving(PassGrounds.OfCall.AFTER_COMMIT)));
 
+    unread.addTo(effect, flows);
     if (code.isTransactional() && !code.onlyProduces()) {
       new BlockedRetries(code, search).addTo(flows.withGuard(effect), event, flows);
     }
     Effect guarded = flows.withGuard(effect);
     Grounds found =
-        search
-            .grounds()
-            .of(event)
+        unread
+            .doubting(search.grounds().of(event), effect)
             .and(blocksRetry(guarded, event, flow))
             .and(needsRow(guarded))
             .and(lostId(guarded))

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.dialect.effect.catalogue.DeclaredClient;
 import dev.eoslint.analyzer.dialect.effect.guard.DeclaredInboxes;
 import dev.eoslint.analyzer.dialect.effect.guard.GuardLedger;
 import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
+import dev.eoslint.analyzer.dialect.effect.guard.UnreadLookups;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Assurances;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
@@ -164,6 +165,9 @@ public final class EffectReporter implements CallObserver {
             && KafkaTransactions.surround(invocation);
     Supplier<List<IdempotencyEvidence>> guards =
         needsGuard || overwritesRow ? ledger.evidence(kind.domain(), invocation) : List::of;
+    if (needsGuard) {
+      UnreadLookups.noteBefore(guards, invocation);
+    }
     boolean declared =
         assurances.declared()
             || invocation.type().map(JavaType::name).filter(catalogue::isDeclared).isPresent();

@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.dialect.effect.guard.StoreLog;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredConstants;
 import dev.eoslint.analyzer.dialect.effect.guard.StoredReads;
 import dev.eoslint.analyzer.dialect.effect.guard.UncheckedInserts;
+import dev.eoslint.analyzer.dialect.effect.guard.UnreadLookups;
 import dev.eoslint.analyzer.dialect.effect.guard.Write;
 import dev.eoslint.analyzer.dialect.effect.idempotency.Judgement;
 import dev.eoslint.analyzer.dialect.effect.idempotency.WriteDescription;
@@ -58,6 +59,12 @@ public record StoreAccess(
     if (kind() == EffectKind.KEY_VALUE_STORE) {
       outcome.returns(StoredReads.readFrom(placeOf(keys), outcome.result(), invocation));
     }
+  }
+
+  /** Reports a read whose answer cannot be simulated, such as a scan or a search. */
+  public void reads() {
+    UnreadLookups.scans(store(), outcome.call(), invocation);
+    happens(WriteDescription.read());
   }
 
   /** Reports the effect of the call, and records it as a write unless it only reads. */

@@ -434,6 +434,12 @@ public final class GuardLedger {
         && !writesAfter(query).isEmpty();
   }
 
+  /** Returns the frame of a lookup, if a later write can change its answer. */
+  Optional<Frame> frameOfChanged(Check lookup) {
+    return Optional.ofNullable(frames.get(placeOf(lookup)))
+        .filter(_ -> !writesAfter(lookup).isEmpty());
+  }
+
   private boolean canSkip(Check check, List<Guard> guards, Site effect, Frame atEffect) {
     boolean requiresRow =
         guards.stream()

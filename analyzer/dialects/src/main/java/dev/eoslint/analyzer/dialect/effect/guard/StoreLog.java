@@ -218,6 +218,7 @@ public final class StoreLog implements CallObserver {
                 .typeIfOpaque()
                 .filter(type -> SCALAR_TYPES.contains(type.simpleName()))
                 .isPresent();
+    call.engine().semantics(UnreadLookups.class).forEach(it -> it.addLookup(check, scalar, call));
     CallMeanings meanings = facts.trace().meanings();
     meanings.happens(call.site(), call.frame());
     if (check.isLookup()) {
@@ -250,6 +251,7 @@ public final class StoreLog implements CallObserver {
           case UNIQUE_ROW ->
               write.assigned().isEmpty() ? Step.Change.INSERT_UNIQUE : Step.Change.UPDATE;
         };
+    call.engine().semantics(UnreadLookups.class).forEach(it -> it.addWrite(write.store(), call));
     add(write.store(), change, write.kind() == Write.Kind.COLUMN, write.details(), call);
   }
 
