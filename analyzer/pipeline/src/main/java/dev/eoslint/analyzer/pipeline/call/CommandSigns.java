@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.effect.call.CallObjects;
 import dev.eoslint.analyzer.dialect.effect.call.OperationName;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.engine.spi.Invocation;
+import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.knowledge.names.Guess;
 import dev.eoslint.analyzer.knowledge.names.Words;
 
@@ -25,10 +26,24 @@ record CommandSigns(Invocation call, Collaborator target) {
   private boolean adds() {
     OperationName name = target.operation(call.method());
     return name.namesAct()
+        || (name.mayAdd() && storesNewObject())
         || Guess.AMOUNT_CHANGING_METHOD.matches(call.method())
         || (!name.changes()
             && !new CallObjects(call).isGivenClosure()
             && target.guesser().occursIn(Guess.BUSINESS_WORD, target.describe(call.method())));
+  }
+
+  /**
+   * Returns whether a repository is given a new object of an unknown class. As with a repository
+   * that is in the sources, that is taken to get a new id each time.
+   */
+  private boolean storesNewObject() {
+    return target.endsWith(Guess.DATABASE_WORD)
+        && call.arguments().size() == 1
+        && call.state().projectTypeOf(call.arguments().getFirst()).isEmpty()
+        && new CallObjects(call).elementsOf(call.arguments().getFirst()).isEmpty()
+        && Syntax.argumentsAt(call.site(), call.frame())
+            .anyMatch(Expression.Creation.class::isInstance);
   }
 
   /**
