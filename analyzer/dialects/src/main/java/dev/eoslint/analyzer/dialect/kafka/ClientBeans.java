@@ -15,8 +15,10 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.JavaType;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
@@ -26,12 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Gives an injected producer or consumer the settings of the bean that it is.
  *
- * <p>Of its protocol state, only an initialization is kept, since any other bean may have used it
- * before.
+ * <p>Of its protocol state, it only keeps whether the bean method has initialized it, since any
+ * other bean may have used it before.
  */
 final class ClientBeans implements FrameworkModel {
 
@@ -63,7 +66,7 @@ final class ClientBeans implements FrameworkModel {
     State state = at.state();
     String simpleName = wanted.simpleName();
     if (!(simpleName.endsWith("Producer") || simpleName.endsWith("Consumer"))
-        || !InjectedBeans.isInjected(variable, owner)) {
+        || !(InjectedBeans.isInjected(variable, owner) || isOfBeanMethod(variable, owner))) {
       return Optional.empty();
     }
     JavaType type = owner.resolve(wanted);
@@ -101,6 +104,12 @@ final class ClientBeans implements FrameworkModel {
                 : Optional.empty());
   }
 
+  private static boolean isOfBeanMethod(Variable parameter, TypeSymbol owner) {
+    return owner.declaration().methods().stream()
+        .anyMatch(
+            method -> method.hasAnnotation("Bean") && method.parameters().contains(parameter));
+  }
+
   /**
    * Returns whether code drops the client after a call, as in {@code
    * producers.getObject().beginTransaction()}. It then relies on getting it again, whatever the
@@ -131,18 +140,57 @@ final class ClientBeans implements FrameworkModel {
                   module
                       .facts()
                       .client(id)
-                      .map(client -> new Made(client, lasting(at.state().statuses(id), maker)))));
+                      .map(client ->
+                          new Made(client, lasting(client, at.state().statuses(id), maker)))));
     }
     return made.getOrDefault(maker, Optional.empty());
   }
 
   /** Returns what still holds of a producer's states after other beans have used it. */
-  private Typestate lasting(Set<Typestate> statuses, MethodSymbol maker) {
-    return statuses.size() == 1
-            && statuses.iterator().next() instanceof ProducerTypestate.Ready ready
-            && !mayReachLibrary(maker)
-        ? ready.afterOtherMethods()
+  private Typestate lasting(ClientFact client, Set<Typestate> statuses, MethodSymbol maker) {
+    return statuses.size() == 1 && !mayReachLibrary(maker)
+        ? switch (statuses.iterator().next()) {
+          case ProducerTypestate.Ready ready -> ready.afterOtherMethods();
+          case ProducerTypestate.Created created
+              when !client.identities().isEmpty()
+                  && !hasInitMethod(maker)
+                  && !isPassedToLibrary() ->
+              created.afterOtherMethods();
+          default -> new ProducerTypestate.Unseen();
+        }
         : new ProducerTypestate.Unseen();
+  }
+
+  private static boolean hasInitMethod(MethodSymbol maker) {
+    return maker.declaration().annotations().stream()
+        .anyMatch(it -> it.member("initMethod").isPresent());
+  }
+
+  /** Returns whether any producer is an argument of a library's code, which may initialize it. */
+  private boolean isPassedToLibrary() {
+    JavaProject project = module.project();
+    return project.matteringContaining(List.of("Producer")).stream()
+        .flatMap(file -> project.typesIn(file).stream())
+        .flatMap(TypeSymbol::declaredMethods)
+        .flatMap(ClientBeans::argumentsOfLibraries)
+        .anyMatch(argument -> KafkaTypes.isProducer(argument.likelyType()));
+  }
+
+  private static Stream<TypedExpression> argumentsOfLibraries(MethodSymbol method) {
+    Stream<TypedExpression> ofSuper =
+        method
+            .find(Statement.ConstructorCall.class)
+            .filter(call -> call.toSuper() && method.owner().superClass().isEmpty())
+            .flatMap(call -> call.arguments().stream())
+            .map(method::part);
+    return Stream.concat(
+        ofSuper,
+        method
+            .partsOf(Expression.class)
+            .filter(code -> !code.expression().arguments().isEmpty())
+            .filter(call -> !call.expression().isCallOf("requireNonNull"))
+            .filter(call -> call.callees().found().isEmpty())
+            .flatMap(TypedExpression::arguments));
   }
 
   /** Returns whether a library's bean may get the producer, and begin transactions out of view. */

@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.kafka.transaction;
 
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.query.FixedSuppliers;
+import dev.eoslint.analyzer.ir.Annotation;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.Statement;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
  * The variables and private methods of a class and its relatives through which one producer passes.
  */
 final class ProducerHolders {
+  private static final Set<String> INJECTING =
+      Set.of("Autowired", "Inject", "Resource", "Qualifier", "Named");
+
   private final TypeSymbol type;
 
   /** The class with its super classes and subclasses. */
@@ -165,11 +169,13 @@ final class ProducerHolders {
 
   /**
    * Returns whether only this class can reach a holder. An annotation on a field, such as Lombok's
-   * {@code Delegate}, may open it.
+   * {@code Delegate}, may open it, unless it only asks for a bean.
    */
   private boolean isPrivate(Object holder) {
     return !(holder instanceof FieldSymbol field)
-        || (field.declaration().annotations().isEmpty()
+        || (field.declaration().annotations().stream()
+                .map(Annotation::simpleName)
+                .allMatch(INJECTING::contains)
             && isHidden(
                 field.declaration().name(), field.declaration().modifiers(), field.owner()));
   }
