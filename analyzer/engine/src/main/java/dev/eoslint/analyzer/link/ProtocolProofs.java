@@ -35,12 +35,19 @@ final class ProtocolProofs {
   ProtocolProofs(FactCollector facts) {
     this.others = new OtherCalls(facts);
     for (ProducerCallFact call : facts.seen(ProducerCallFact.class)) {
-      if (call.sightings().entrySet().stream()
-          .filter(seen -> seen.getValue().proof() != Proof.EARLIER_MISTAKE)
-          .anyMatch(seen -> seen.getKey().allows(call.kind()))) {
+      if (isPlainSend(call)
+          || call.sightings().entrySet().stream()
+              .filter(seen -> seen.getValue().proof() != Proof.EARLIER_MISTAKE)
+              .anyMatch(seen -> seen.getKey().allows(call.kind()))) {
         rightPaths.computeIfAbsent(call.site(), first -> new HashSet<>()).add(call.path());
       }
     }
+  }
+
+  /** Returns whether the call sends on a producer without an id, which needs no transaction. */
+  private static boolean isPlainSend(ProducerCallFact call) {
+    return call.kind() == Kind.SEND
+        && call.producer().filter(it -> it.isComplete() && it.identities().isEmpty()).isPresent();
   }
 
   Map<ProducerState, Proof> of(ProducerCallFact call) {

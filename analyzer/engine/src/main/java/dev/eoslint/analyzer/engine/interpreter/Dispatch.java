@@ -12,6 +12,7 @@ import dev.eoslint.analyzer.engine.jdk.OptionalSemantics;
 import dev.eoslint.analyzer.engine.query.FieldChanges;
 import dev.eoslint.analyzer.engine.spi.Engine.Timing;
 import dev.eoslint.analyzer.engine.state.ConfigMap;
+import dev.eoslint.analyzer.engine.state.ExclusiveObjects;
 import dev.eoslint.analyzer.engine.state.HeapObject;
 import dev.eoslint.analyzer.engine.state.HeapObject.Closure;
 import dev.eoslint.analyzer.engine.state.HeapObject.Instance;
@@ -114,17 +115,36 @@ record Dispatch(Interpreter interpreter) {
         ExecutorSemantics.withoutCovered(choice.alternatives(), at.state());
     List<AbstractValue> present =
         receivers.stream().filter(receiver -> !(receiver instanceof AbstractValue.Null)).toList();
-    forgetWhichOne(present, at.state());
     // Null also stands for an empty Optional, which has methods. What a step such as
     // map(Settings::complete) does at start-up holds wherever its object exists.
     boolean mayBeEmpty =
         present.size() < receivers.size()
             && OptionalSemantics.answersIfEmpty(call.name(), call.arguments().size());
+    if (!mayBeEmpty && ExclusiveObjects.areAll(present, at.state())) {
+      return onExisting(present, call, at);
+    }
+    forgetWhichOne(present, at.state());
     boolean builds =
         mayBeEmpty && call.name().equals("map") && !interpreter.relevance().isWatched(at);
     AbstractValue result = onEach(choice, mayBeEmpty && !builds ? receivers : present, call, at);
     forgetWhichOne(present, at.state());
     return builds ? AbstractValue.join(result, new AbstractValue.Null()) : result;
+  }
+
+  /**
+   * Makes the call on each of the objects, in the runs that have it. The branch that has created it
+   * is the only condition, so its typestates stay known.
+   */
+  private AbstractValue onExisting(
+      List<AbstractValue> receivers, EvaluatedCall call, ExecutionContext at) {
+    List<State> ends = new ArrayList<>();
+    List<AbstractValue> results = new ArrayList<>();
+    for (AbstractValue receiver : receivers) {
+      State path = ExclusiveObjects.forkWith(receiver, at.state());
+      results.add(call(receiver, call, at.with(path)));
+      ends.add(path);
+    }
+    return at.goOn(ends) ? Sequences.anyOf(results, at.state()) : AbstractValue.opaque();
   }
 
   /** Makes the call on those of the alternatives of {@code choice} that can take its arguments. */

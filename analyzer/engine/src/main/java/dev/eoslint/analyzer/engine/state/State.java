@@ -40,6 +40,8 @@ public final class State {
   /** The ids of objects that are the same on each path that meets them. */
   private final Map<String, Integer> sharedIds;
 
+  private final ExclusiveObjects exclusive;
+
   private LocalVariables variables;
   private ProtocolStates protocol;
   private IdMap<HeapObject> heap;
@@ -50,6 +52,7 @@ public final class State {
   public State() {
     nextId = new AtomicInteger(1);
     sharedIds = new HashMap<>();
+    exclusive = new ExclusiveObjects();
     variables = LocalVariables.none();
     protocol = ProtocolStates.none();
     heap = IdMap.empty();
@@ -59,6 +62,7 @@ public final class State {
   private State(State original) {
     nextId = original.nextId;
     sharedIds = original.sharedIds;
+    exclusive = original.exclusive;
     variables = original.variables.copy();
     protocol = original.protocol.copy();
     heap = original.heap;
@@ -102,6 +106,7 @@ public final class State {
         (joined, state) -> {
           State other = state.fork();
           AllocationSiteMerge.unite(joined, other);
+          joined.exclusive.note(joined, other);
           GuardFlags.reconcile(joined, other);
           joined.joinWith(other);
         });
@@ -492,6 +497,11 @@ public final class State {
   /** Says that execution does not come to this point, because a call never returns normally. */
   public void markUnreachable() {
     reachable = false;
+  }
+
+  /** Returns the objects of this execution that no run has together. */
+  ExclusiveObjects exclusive() {
+    return exclusive;
   }
 
   /** Returns whether a variable, be it of a caller, or another object refers to the object. */
