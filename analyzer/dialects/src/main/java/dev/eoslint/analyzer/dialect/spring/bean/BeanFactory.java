@@ -2,6 +2,7 @@ package dev.eoslint.analyzer.dialect.spring.bean;
 
 import dev.eoslint.analyzer.dialect.inject.Execution;
 import dev.eoslint.analyzer.dialect.inject.Providers;
+import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.kafka.api.KafkaTypes;
 import dev.eoslint.analyzer.engine.domain.AbstractValue;
 import dev.eoslint.analyzer.engine.spi.LibrarySemantics;
@@ -10,6 +11,7 @@ import dev.eoslint.analyzer.environment.Configurations;
 import dev.eoslint.analyzer.facts.FactCollector;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.symbols.ConstantTexts;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -230,11 +232,24 @@ public final class BeanFactory {
     if (bean.isPresent()) {
       return Optional.of(create(bean.get(), at));
     }
-    boolean defined =
-        !beans.seenBy(point.owner()).ofType(SpringTypes.declaredAs(type.name())).isEmpty();
+    boolean defined = !beans.seenBy(point.owner()).assignableTo(type.name()).isEmpty();
     return defined || !point.allowsBootBean()
         ? Optional.empty()
-        : defaults.provide(type.name(), at);
+        : defaults.provide(type.name(), at).or(() -> component(point, type.name(), at));
+  }
+
+  /** Returns the bean of the only annotated class that implements a library's {@code type}. */
+  private Optional<AbstractValue> component(InjectionPoint point, String type, Execution at) {
+    List<TypeSymbol> found =
+        SpringTypes.declaredAs(type).stream()
+            .flatMap(name -> beans.components(Words.afterLastDot(name)).stream())
+            .distinct()
+            .toList();
+    return found.stream()
+        .filter(only ->
+            found.size() == 1 && SingletonBeans.contains(only) && !only.equals(point.owner()))
+        .findFirst()
+        .map(only -> at.engine().singleton(only, at.state()));
   }
 
   /**

@@ -22,8 +22,7 @@ record InjectionPoint(Variable variable, TypeSymbol owner) {
   /** Returns the bean that the qualifier, generic type, {@code @Primary} and name lead to. */
   Optional<SpringBeans.Bean> choose(SpringBeans ofModule, BeanType type) {
     SpringBeans beans = ofModule.seenBy(owner);
-    List<SpringBeans.Bean> all =
-        SpringBeans.visibleFrom(owner, beans.ofType(SpringTypes.declaredAs(type.name())));
+    List<SpringBeans.Bean> all = SpringBeans.visibleFrom(owner, beans.assignableTo(type.name()));
     Optional<AnnotationValue> qualifier = qualifier();
     if (qualifier.isPresent()) {
       return qualifier.get().text().flatMap(name -> called(name, all));

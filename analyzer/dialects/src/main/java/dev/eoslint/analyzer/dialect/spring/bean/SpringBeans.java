@@ -413,7 +413,19 @@ public final class SpringBeans {
 
   /** Returns the beans that can be injected as {@code dependency}. */
   public List<Bean> candidates(BeanType dependency) {
-    return candidates(dependency, ofType(SpringTypes.declaredAs(dependency.name())));
+    return candidates(dependency, assignableTo(dependency.name()));
+  }
+
+  /**
+   * Returns the beans whose declared type is {@code type} or implements it. Each store has its own
+   * class of transaction manager, so those are known by their names.
+   */
+  List<Bean> assignableTo(String type) {
+    List<Bean> known = ofType(SpringTypes.declaredAs(type));
+    return type.equals(SpringTypes.PLATFORM_MANAGER)
+        ? matching(
+            bean -> known.contains(bean) || bean.type().name().endsWith("TransactionManager"))
+        : known;
   }
 
   /** Returns the beans among {@code all} whose type arguments fit those of the dependency. */

@@ -8,6 +8,8 @@ import dev.eoslint.analyzer.symbols.JavaType;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Qualified names of Spring that analysis knows. */
 public final class SpringTypes {
@@ -40,6 +42,15 @@ public final class SpringTypes {
   public static final String TRANSACTION_TEMPLATE =
       "org.springframework.transaction.support.TransactionTemplate";
 
+  public static final String PLATFORM_MANAGER =
+      "org.springframework.transaction.PlatformTransactionManager";
+  public static final String BACK_OFF = "org.springframework.util.backoff.BackOff";
+  public static final String FIXED_BACK_OFF = "org.springframework.util.backoff.FixedBackOff";
+  public static final String EXPONENTIAL_BACK_OFF =
+      "org.springframework.util.backoff.ExponentialBackOff";
+  public static final Set<String> BACK_OFFS =
+      Set.of(
+          FIXED_BACK_OFF, EXPONENTIAL_BACK_OFF, KAFKA + "support.ExponentialBackOffWithMaxRetries");
   public static final String SEND_TO = "org.springframework.messaging.handler.annotation.SendTo";
   public static final String ENVIRONMENT = "org.springframework.core.env.Environment";
 
@@ -96,6 +107,35 @@ public final class SpringTypes {
           CONTAINER_FACTORY, Set.of(CONTAINER_FACTORY, CONTAINER_FACTORY_TYPE),
           CONTAINER_FACTORY_TYPE, Set.of(CONTAINER_FACTORY, CONTAINER_FACTORY_TYPE));
 
+  /** The interfaces of further beans, each with the library's types that implement it. */
+  private static final Map<String, Set<String>> SUBTYPES =
+      Map.of(
+          KAFKA + "listener.CommonErrorHandler",
+          ofListener(
+              "DefaultErrorHandler",
+              "CommonLoggingErrorHandler",
+              "CommonContainerStoppingErrorHandler",
+              "CommonDelegatingErrorHandler",
+              "CommonMixedErrorHandler"),
+          KAFKA + "listener.ErrorHandler",
+          ofListener(
+              "SeekToCurrentErrorHandler",
+              "LoggingErrorHandler",
+              "ContainerStoppingErrorHandler",
+              "ConditionalDelegatingErrorHandler",
+              "ConsumerAwareErrorHandler",
+              "ContainerAwareErrorHandler"),
+          KAFKA + "listener.AfterRollbackProcessor",
+          ofListener("DefaultAfterRollbackProcessor"),
+          KAFKA + "listener.ConsumerRecordRecoverer",
+          ofListener("ConsumerAwareRecordRecoverer", "DeadLetterPublishingRecoverer"),
+          KAFKA + "listener.ConsumerAwareRecordRecoverer",
+          ofListener("DeadLetterPublishingRecoverer"),
+          BACK_OFF,
+          BACK_OFFS,
+          "org.springframework.transaction.support.TransactionOperations",
+          Set.of(TRANSACTION_TEMPLATE));
+
   private static final Set<String> KAFKA_AWARE = Set.of(MANAGER, AWARE_MANAGER, CHAINED_MANAGER);
 
   /** The attribute with the prefix of {@link #boundProperties}. */
@@ -105,6 +145,12 @@ public final class SpringTypes {
   public static final String DEFAULTS_ATTRIBUTE = "only defaults";
 
   private SpringTypes() {}
+
+  private static Set<String> ofListener(String... simpleNames) {
+    return Stream.of(simpleNames)
+        .map(name -> KAFKA + "listener." + name)
+        .collect(Collectors.toUnmodifiableSet());
+  }
 
   /** Returns whether this is the object of Boot that holds its properties, or one inside of it. */
   public static boolean isBootProperties(String name) {
@@ -120,7 +166,12 @@ public final class SpringTypes {
   public static Set<String> declaredAs(String asked) {
     return CONTAINERS.contains(asked)
         ? CONTAINERS
-        : Optional.ofNullable(IMPLEMENTATIONS.get(asked)).orElseGet(() -> Set.of(asked));
+        : Optional.ofNullable(IMPLEMENTATIONS.get(asked)).orElseGet(() -> withSubtypes(asked));
+  }
+
+  private static Set<String> withSubtypes(String type) {
+    return Stream.concat(Stream.of(type), SUBTYPES.getOrDefault(type, Set.of()).stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /**

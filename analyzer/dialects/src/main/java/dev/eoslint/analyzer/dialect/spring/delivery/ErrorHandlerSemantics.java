@@ -63,10 +63,6 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
       Set.of(PROCESSOR, LISTENER + "DefaultErrorHandler", LISTENER + "SeekToCurrentErrorHandler");
   private static final Set<String> LOGGING =
       Set.of(LISTENER + "CommonLoggingErrorHandler", LISTENER + "LoggingErrorHandler");
-  private static final String FIXED = "org.springframework.util.backoff.FixedBackOff";
-  private static final String EXPONENTIAL = "org.springframework.util.backoff.ExponentialBackOff";
-  private static final Set<String> BACK_OFFS =
-      Set.of(FIXED, EXPONENTIAL, SpringTypes.KAFKA + "support.ExponentialBackOffWithMaxRetries");
   static final Set<String> CALLBACKS = ApiTables.names("error-handler-methods");
 
   @Override
@@ -80,7 +76,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
     return name.equals(STOPPING)
         || RETRYING.contains(name)
         || LOGGING.contains(name)
-        || BACK_OFFS.contains(name);
+        || SpringTypes.BACK_OFFS.contains(name);
   }
 
   @Override
@@ -108,6 +104,12 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   }
 
   @Override
+  public boolean followsBeansOf(String qualifiedName) {
+    return qualifiedName.equals(SpringTypes.BACK_OFF)
+        || SpringTypes.BACK_OFFS.contains(qualifiedName);
+  }
+
+  @Override
   public boolean followsSubclassesOf(String qualifiedName) {
     return RETRYING.contains(qualifiedName);
   }
@@ -123,7 +125,7 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
     Map<String, AbstractValue> attributes = new HashMap<>();
     if (type.equals(STOPPING)) {
       attributes.put(BackOffs.ENDLESS, AbstractValue.opaque());
-    } else if (!BACK_OFFS.contains(type)) {
+    } else if (!SpringTypes.BACK_OFFS.contains(type)) {
       call.argument(0).ifPresent(recoverer -> attributes.put(RECOVERER, recoverer));
       call.lastArgument()
           .filter(last -> type.equals(PROCESSOR) && call.arguments().size() > 3)
@@ -153,13 +155,13 @@ public final class ErrorHandlerSemantics implements LibrarySemantics {
   }
 
   private static boolean isBounded(Invocation backOff) {
-    return backOff.isOn(FIXED)
+    return backOff.isOn(SpringTypes.FIXED_BACK_OFF)
         ? backOff
             .argument(1)
             .flatMap(AbstractValue::text)
             .filter(attempts -> Numerals.hasDigits(attempts, 6))
             .isPresent()
-        : !backOff.isOn(EXPONENTIAL);
+        : !backOff.isOn(SpringTypes.EXPONENTIAL_BACK_OFF);
   }
 
   private static boolean isBackOff(AbstractValue argument, State state) {

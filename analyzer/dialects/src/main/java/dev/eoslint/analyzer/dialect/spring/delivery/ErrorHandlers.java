@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.dialect.spring.delivery;
 import dev.eoslint.analyzer.config.spring.SpringProperty;
 import dev.eoslint.analyzer.dialect.inject.AnnotationValue;
 import dev.eoslint.analyzer.dialect.inject.Execution;
+import dev.eoslint.analyzer.dialect.inject.SingletonBeans;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanFactory;
 import dev.eoslint.analyzer.dialect.spring.bean.BeanType;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
@@ -135,7 +136,8 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
   }
 
   private static Found found(Optional<AbstractValue> written, boolean any, Execution at) {
-    Optional<AbstractValue> handler = written.map(own -> LibraryParts.orWhole(own, at.state()));
+    Optional<AbstractValue> handler =
+        written.map(own -> LibraryParts.orWhole(constructed(own, at), at.state()));
     return new Found(
         handler.flatMap(known -> ErrorHandlerSemantics.describeRetried(known, at.state())),
         handler.flatMap(known -> ErrorHandlerSemantics.retrying(known, at.state())),
@@ -144,6 +146,16 @@ record ErrorHandlers(SpringBeans beans, BeanFactory beanFactory, CommitSettings 
         handler
             .flatMap(known -> at.state().object(known, HeapObject.LibraryObject.class))
             .map(BackOffs::of));
+  }
+
+  /** Returns the object of an injected component, which is otherwise only known by its class. */
+  private static AbstractValue constructed(AbstractValue handler, Execution at) {
+    return handler
+        .typeIfOpaque()
+        .flatMap(JavaType::symbol)
+        .filter(SingletonBeans::contains)
+        .map(type -> at.engine().singleton(type, at.state()))
+        .orElse(handler);
   }
 
   private Optional<AbstractValue> afterRollback(ListenerContainer container, Execution at) {

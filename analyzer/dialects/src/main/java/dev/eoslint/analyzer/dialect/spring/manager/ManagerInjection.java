@@ -22,8 +22,6 @@ public record ManagerInjection(Site site, Seeker seeker, String name, Optional<S
           SpringTypes.TRANSACTION_TEMPLATE,
           "org.springframework.transaction.support.TransactionOperations");
 
-  private static final String MANAGER =
-      "org.springframework.transaction.PlatformTransactionManager";
   private static final Set<String> COMPONENTS =
       Set.of(
           "Component",
@@ -84,10 +82,11 @@ public record ManagerInjection(Site site, Seeker seeker, String name, Optional<S
     String type = owner.resolve(variable.type()).name();
     List<Annotation> further =
         variable.annotations().stream().filter(annotation -> !requiresBean(annotation)).toList();
-    if (variable.type().arrayDepth() > 0 || !(type.equals(MANAGER) || TEMPLATES.contains(type))) {
+    if (variable.type().arrayDepth() > 0
+        || !(type.equals(SpringTypes.PLATFORM_MANAGER) || TEMPLATES.contains(type))) {
       return Optional.empty();
     }
-    Seeker seeker = type.equals(MANAGER) ? Seeker.INJECTION : Seeker.TEMPLATE;
+    Seeker seeker = type.equals(SpringTypes.PLATFORM_MANAGER) ? Seeker.INJECTION : Seeker.TEMPLATE;
     if (further.isEmpty()) {
       return Optional.of(
           new ManagerInjection(variable.site(), seeker, variable.name(), Optional.empty()));
