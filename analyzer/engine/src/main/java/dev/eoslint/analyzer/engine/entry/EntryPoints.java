@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.eoslint.analyzer.engine.query.CalledNames;
 import dev.eoslint.analyzer.engine.spi.EventRoutes;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.knowledge.library.ApiTables;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
  * a Kafka client. It looks in the files that use clients and in the files that call these.
  */
 public final class EntryPoints {
+  private static final Set<String> BEGINS = Set.of("beginTransaction", "executeInTransaction");
+  private static final Set<String> THREADS = ApiTables.names("thread-starters");
+
   private final JavaProject project;
   private final ClientCallers callers;
   private final Map<SourceFile, List<TypeSymbol>> files = new LinkedHashMap<>();
@@ -63,6 +68,7 @@ public final class EntryPoints {
     Predicate<SourceFile> unseen = own.and(file -> !entries.files.containsKey(file));
     List<TypeSymbol> withClients = entries.include(filter.filesOf(project).stream(), filter);
     entries.include(users.direct(entries.types(), unseen), filter.withoutHints());
+    entries.includeCallersOfTransactions(users, unseen);
     // No method of a library or of shared code is an entry point, so the application's calls of it
     // must be found, however indirect.
     Predicate<SourceFile> between = unseen.or(shared.and(file -> !entries.files.containsKey(file)));
@@ -94,6 +100,29 @@ public final class EntryPoints {
         new PollLoops(entries.callers, method -> entries.includeUsers(users.of(method, own)))
             .around(withClients));
     return entries;
+  }
+
+  /**
+   * Includes the code that calls a producer's transactions through an interface, and further out
+   * the code that starts threads or answers requests. It shows how often they begin, and on which
+   * threads.
+   */
+  private void includeCallersOfTransactions(ClientUsers users, Predicate<SourceFile> unseen) {
+    Predicate<SourceFile> begins = using(BEGINS);
+    List<TypeSymbol> owners =
+        types().stream().filter(type -> type.source().filter(begins).isPresent()).toList();
+    Predicate<SourceFile> any = unseen.or(files::containsKey);
+    List<TypeSymbol> added = include(users.virtual(owners, any), filter.withoutHints());
+    while (!added.isEmpty()) {
+      added = include(users.virtual(added, unseen.and(using(THREADS))), filter.withoutHints());
+    }
+  }
+
+  private Predicate<SourceFile> using(Set<String> words) {
+    return project
+        .sources()
+        .perhapsContaining(List.copyOf(new TreeSet<>(words)))
+        .and(file -> project.frontend().usesOneOf(file, words));
   }
 
   /**

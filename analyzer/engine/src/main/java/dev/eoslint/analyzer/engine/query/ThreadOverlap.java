@@ -26,11 +26,12 @@ import java.util.stream.Stream;
  */
 public final class ThreadOverlap {
   private static final Set<String> POOLS = ApiTables.names("pool-factories");
-  private static final Set<String> SUBMITTING = Set.of("submit", "execute", "invokeAll");
+  private static final Set<String> SUBMITTING =
+      Set.of("submit", "execute", "invokeAll", "scheduleAtFixedRate", "scheduleWithFixedDelay");
 
   /** The calls that start or collect a task, and never wait for one. */
   private static final Set<String> STARTING =
-      Set.of("start", "setName", "setDaemon", "add", "size");
+      Set.of("start", "setName", "setDaemon", "add", "size", "ofVirtual", "ofPlatform", "name");
 
   private ThreadOverlap() {}
 
@@ -48,10 +49,11 @@ public final class ThreadOverlap {
                 Stream.of(starter),
                 frame.path().stream().filter(method.get()::isCalleeOf).map(CallStep::site))
             .toList();
-    return isUnguarded(
+    List<CallStack.Enclosing> task =
         CallStack.around(place, frame).stream()
             .takeWhile(level -> starts.stream().noneMatch(level.statement().site()::contains))
-            .toList());
+            .toList();
+    return isUnguarded(task) && !new TaskReceivers(starter, method.get(), frame).mayDiffer(task);
   }
 
   /** Returns whether the threads that a framework calls the entry point on meet at a place. */
@@ -99,18 +101,28 @@ public final class ThreadOverlap {
   private static boolean neverWaits(Expression.Call call, TypeSymbol in, Frame frame) {
     return (STARTING.contains(call.name()) && call.scope().isPresent())
         || Reporting.isReport(call.name())
-        || (LibraryMethod.STARTS_TASK.has(call.name()) && call.arguments().size() == 1)
+        || isGetter(call)
+        || (LibraryMethod.STARTS_TASK.has(call.name())
+            && call.arguments().stream().skip(1).allMatch(executor -> isPool(executor, in, frame)))
         || submits(call.name(), call.scope(), in, frame);
   }
 
-  /** An executor that comes from elsewhere may have one thread. */
+  /** The {@code get} of a future, which waits, has no argument or two. */
+  private static boolean isGetter(Expression.Call call) {
+    return call.name().equals("get")
+        ? call.arguments().size() == 1
+        : call.name().startsWith("get") && call.arguments().isEmpty();
+  }
+
   private static boolean submits(
       String method, Optional<Expression> executor, TypeSymbol in, Frame frame) {
-    return executor
-        .filter(any -> SUBMITTING.contains(method))
-        .map(pool -> Indirections.originOf(pool, in, frame))
-        .filter(value -> value instanceof Expression.Call factory && POOLS.contains(factory.name()))
-        .isPresent();
+    return SUBMITTING.contains(method) && executor.filter(it -> isPool(it, in, frame)).isPresent();
+  }
+
+  /** An executor that comes from elsewhere may have one thread. */
+  private static boolean isPool(Expression executor, TypeSymbol in, Frame frame) {
+    return Indirections.originOf(executor, in, frame) instanceof Expression.Call factory
+        && POOLS.contains(factory.name());
   }
 
   /** A guard is shared state that the code takes before a place and gives back after it. */
