@@ -32,7 +32,7 @@ public final class ProducerPerTransaction implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     return application.protocol().shortLivedProducers().stream()
         .filter(producer -> !isShared(producer, application))
-        .map(ProducerPerTransaction::problem)
+        .map(seen -> problem(seen, isFactory(seen, application)))
         .toList();
   }
 
@@ -45,15 +45,26 @@ public final class ProducerPerTransaction implements Rule {
             copies -> copies instanceof Copies.Several several && several.proof().isComplete());
   }
 
-  private static Problem problem(ShortLivedProducer seen) {
+  private static boolean isFactory(ShortLivedProducer seen, KafkaApplication application) {
+    return application.producers().stream()
+        .anyMatch(producer ->
+            producer.creation().equals(seen.creation()) && producer.framework().managesClients());
+  }
+
+  private static Problem problem(ShortLivedProducer seen, boolean factory) {
     return Problem.at(
             seen.creation(),
-            "A new transactional producer is created %s.".formatted(seen.occasion()))
+            "A new transactional %s is created %s."
+                .formatted(factory ? "producer factory" : "producer", seen.occasion()))
         .withWhy(
-            "Each one opens new connections, waits for the transaction coordinator, and"
-                + " fences any running producer with the same id.")
+            factory
+                ? "Each one creates a producer, with a thread and connections that stay open until the factory is destroyed."
+                : "Each one opens new connections, waits for the transaction coordinator, and"
+                    + " fences any running producer with the same id.")
         .withFix(
-            "Create the producer and call initTransactions() once, then reuse it. Abort after a failure, and hold a lock around each transaction if threads share it.")
+            factory
+                ? "Create the factory and its template once, and keep them in a field. Threads can share them."
+                : "Create the producer and call initTransactions() once, then reuse it. Abort after a failure, and hold a lock around each transaction if threads share it.")
         .withRelated(seen.cause(), "runs repeatedly")
         .withRelated(seen.begin(), "begins the transaction")
         .withPath(seen.path());

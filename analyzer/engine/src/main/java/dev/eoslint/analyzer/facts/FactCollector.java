@@ -175,12 +175,12 @@ public final class FactCollector {
     creations.put(object, frame);
   }
 
-  /** Returns where in this execution a producer is created. */
+  /** Returns where in this execution a producer or a factory of producers is created. */
   public Optional<Frame> creation(int object) {
     return Optional.ofNullable(creations.get(object));
   }
 
-  /** Returns the producers that are created in this execution. */
+  /** Returns the producers and their factories that are created in this execution. */
   public Set<Integer> created() {
     return Set.copyOf(creations.keySet());
   }

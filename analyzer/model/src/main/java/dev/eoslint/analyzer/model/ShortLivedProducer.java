@@ -3,8 +3,8 @@ package dev.eoslint.analyzer.model;
 import java.util.List;
 
 /**
- * A transactional producer that is created and initialised for a few transactions only, again and
- * again.
+ * A transactional producer, or a factory of such, that is created and initialised for a few
+ * transactions only, again and again.
  *
  * @param creation where it is created
  * @param begin the first transaction

@@ -24,6 +24,7 @@ import dev.eoslint.analyzer.dialect.spring.factory.KafkaStarter;
 import dev.eoslint.analyzer.dialect.spring.factory.PrefixSemantics;
 import dev.eoslint.analyzer.dialect.spring.factory.ProducerFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.Serializers;
+import dev.eoslint.analyzer.dialect.spring.factory.ShortLivedFactories;
 import dev.eoslint.analyzer.dialect.spring.factory.StreamsConfigurers;
 import dev.eoslint.analyzer.dialect.spring.factory.TransactionRequirements;
 import dev.eoslint.analyzer.dialect.spring.factory.UnappliedChanges;
@@ -88,6 +89,7 @@ final class SpringApplication implements DialectSession {
         requirements,
         serializers,
         new PrefixSemantics(producers, module.facts()),
+        new ShortLivedFactories(producers, module.facts()),
         deliveries.semantics(),
         new BoundFactories(beans, boot, producers, module.facts()),
         containers,

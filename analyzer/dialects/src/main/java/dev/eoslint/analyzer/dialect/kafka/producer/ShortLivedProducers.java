@@ -9,7 +9,6 @@ import dev.eoslint.analyzer.engine.state.State;
 import dev.eoslint.analyzer.engine.typestate.Typestate;
 import dev.eoslint.analyzer.facts.ClientFact;
 import dev.eoslint.analyzer.facts.FactCollector;
-import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.model.ProducerCall;
 import dev.eoslint.analyzer.model.ShortLivedProducer;
 import dev.eoslint.analyzer.model.Site;
@@ -27,19 +26,29 @@ public record ShortLivedProducers(FactCollector facts) {
     if (created.isPresent() && isNew(producer, invocation.state())) {
       poll(created.get(), invocation.state())
           .filter(poll -> isMadeAgain(producer, invocation.state()))
-          .ifPresent(poll -> add(producer, "for each poll", poll, invocation));
-      Optional<Method> handler = handler(created.get()).map(MethodSymbol::declaration);
-      if (handler.isPresent()) {
-        String occasion = "for each call of '%s'".formatted(handler.get().name());
-        add(producer, occasion, handler.get().nameSite(), invocation);
-      }
+          .ifPresent(poll -> add(producer, "for each poll", poll, invocation.site()));
+      noteInHandler(producer, invocation.site());
     }
   }
 
-  private void add(int producer, String occasion, Site cause, Invocation begin) {
+  /** Notes a producer or factory that each call makes anew, if a handler has created it. */
+  public void noteInHandler(int producer, Site begin) {
+    facts
+        .creation(producer)
+        .flatMap(ShortLivedProducers::handler)
+        .map(MethodSymbol::declaration)
+        .ifPresent(handler ->
+            add(
+                producer,
+                "for each call of '%s'".formatted(handler.name()),
+                handler.nameSite(),
+                begin));
+  }
+
+  private void add(int producer, String occasion, Site cause, Site begin) {
     facts
         .client(producer)
-        .map(it -> new ShortLivedProducer(it.creation(), begin.site(), occasion, cause, it.path()))
+        .map(it -> new ShortLivedProducer(it.creation(), begin, occasion, cause, it.path()))
         .ifPresent(facts::see);
   }
 

@@ -100,6 +100,7 @@ public final class FactorySemantics implements LibrarySemantics {
     producers.register(fact, ProducerFactories.beanAround(invocation.frame()));
     attachToSubclass(fact, invocation);
     AbstractValue.Reference factory = allocate(invocation);
+    facts.createdIn(factory.id(), invocation.frame());
     if (UnusedObjects.isOnlyConfigured(invocation.site(), invocation.frame())) {
       facts.attach(factory.id(), fact);
     } else {

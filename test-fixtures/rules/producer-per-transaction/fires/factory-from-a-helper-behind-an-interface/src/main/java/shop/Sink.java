@@ -1,0 +1,7 @@
+package shop;
+
+public interface Sink {
+  void open();
+
+  void put(String order);
+}
