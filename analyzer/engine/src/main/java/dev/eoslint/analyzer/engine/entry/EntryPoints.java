@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 public final class EntryPoints {
   private static final Set<String> BEGINS = Set.of("beginTransaction", "executeInTransaction");
+  private static final Set<String> CONSUMERS = Set.of("KafkaConsumer", "ConsumerRecords");
   private static final Set<String> THREADS = ApiTables.names("thread-starters");
 
   private final JavaProject project;
@@ -105,10 +106,10 @@ public final class EntryPoints {
   /**
    * Includes the code that calls a producer's transactions through an interface, and further out
    * the code that starts threads or answers requests. It shows how often they begin, and on which
-   * threads.
+   * threads. Code that also polls is left to {@link PollLoops}, which starts at the loop.
    */
   private void includeCallersOfTransactions(ClientUsers users, Predicate<SourceFile> unseen) {
-    Predicate<SourceFile> begins = using(BEGINS);
+    Predicate<SourceFile> begins = using(BEGINS).and(using(CONSUMERS).negate());
     List<TypeSymbol> owners =
         types().stream().filter(type -> type.source().filter(begins).isPresent()).toList();
     Predicate<SourceFile> any = unseen.or(files::containsKey);
