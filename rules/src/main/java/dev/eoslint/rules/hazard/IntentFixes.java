@@ -1,6 +1,5 @@
 package dev.eoslint.rules.hazard;
 
-import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FailureHandler;
@@ -30,7 +29,7 @@ public record IntentFixes(KafkaApplication application) {
    * Returns the problem of a catch block in code that consumes nothing, so that nothing retries.
    */
   public static Problem ofCatch(Problem problem) {
-    return problem.withFix(otherwise(IGNORED_FAILURE, problem.fix()));
+    return problem.unless(IGNORED_FAILURE, "");
   }
 
   /** Returns the problem of a harm, unchanged unless its fix depends on intent. */
@@ -38,7 +37,7 @@ public record IntentFixes(KafkaApplication application) {
     return conditionOf(harm)
         .map(condition ->
             RetryFixes.of(application).inLoop(harm).isPresent()
-                ? problem.withFix(otherwise(condition, problem.fix()))
+                ? problem.unless(condition, "")
                 : withRetry(problem, condition, harm))
         .orElse(problem);
   }
@@ -87,11 +86,9 @@ public record IntentFixes(KafkaApplication application) {
                     .formatted(outer.briefly())));
     String first =
         event.isPresent()
-            ? "Move the failure event, then "
-            : repeated.map(any -> "Make a retry idempotent, then ").orElse("");
-    return problem
-        .withWhy(String.join(" ", why))
-        .withFix(otherwise(condition, first + Words.decapitalized(problem.fix())));
+            ? "move the failure event, then "
+            : repeated.map(any -> "make a retry idempotent, then ").orElse("");
+    return problem.withWhy(String.join(" ", why)).unless(condition, first);
   }
 
   private static Optional<Site> first(
@@ -99,9 +96,5 @@ public record IntentFixes(KafkaApplication application) {
     return flows.stream()
         .flatMap(flow -> Stream.ofNullable(place.apply(flow.retries())))
         .min(Comparator.naturalOrder());
-  }
-
-  private static String otherwise(String condition, String fix) {
-    return condition + " Otherwise, " + Words.decapitalized(fix);
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.identity;
 
 import dev.eoslint.analyzer.model.Copies;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ShortLivedProducer;
@@ -23,6 +24,7 @@ import java.util.List;
     title = "New transactional producer for each transaction",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "each producer is closed again, and the run is not strict",
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "identity"})
 @Needs
@@ -32,7 +34,12 @@ public final class ProducerPerTransaction implements Rule {
   public List<Problem> judge(KafkaApplication application) {
     return application.protocol().shortLivedProducers().stream()
         .filter(producer -> !isShared(producer, application))
-        .map(seen -> problem(seen, isFactory(seen, application)))
+        .map(seen -> {
+          Problem problem = problem(seen, isFactory(seen, application));
+          return isClosed(seen, application)
+              ? problem.withEvidence(EvidenceClass.ADVISORY)
+              : problem;
+        })
         .toList();
   }
 
@@ -43,6 +50,12 @@ public final class ProducerPerTransaction implements Rule {
         .map(Producer::copies)
         .anyMatch(
             copies -> copies instanceof Copies.Several several && several.proof().isComplete());
+  }
+
+  /** Returns whether each producer is closed again, so that it only costs time. */
+  private static boolean isClosed(ShortLivedProducer seen, KafkaApplication application) {
+    return application.producers().stream()
+        .anyMatch(producer -> producer.creation().equals(seen.creation()) && producer.shortLived());
   }
 
   private static boolean isFactory(ShortLivedProducer seen, KafkaApplication application) {

@@ -1,7 +1,9 @@
 package dev.eoslint.rules.offsets;
 
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.GroupReference;
 import dev.eoslint.analyzer.model.KafkaApplication;
+import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.TransactionalOffsets;
 import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Needs;
@@ -22,6 +24,7 @@ import java.util.List;
     title = "Group metadata has only a group id",
     since = "0.1.0",
     severity = Severity.WARNING,
+    infoIf = "the transactional id is a constant, and the run is not strict",
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"consumer", "transactions", "offsets"})
@@ -35,10 +38,21 @@ public final class BareConsumerGroupMetadata implements Rule {
       if (offsets.group() instanceof GroupReference.Bare bare
           && offsets.fromGroup()
           && application.versions().hasGroupMetadataAt(offsets.site())) {
-        problems.add(GroupMetadataFix.addTo(problem(offsets, bare), offsets, bare.groupId()));
+        Problem problem = GroupMetadataFix.addTo(problem(offsets, bare), offsets, bare.groupId());
+        problems.add(
+            isFencedById(offsets) ? problem.withEvidence(EvidenceClass.ADVISORY) : problem);
       }
     }
     return problems;
+  }
+
+  /** Returns whether the producer has a constant id, by which a new instance fences the old one. */
+  private static boolean isFencedById(TransactionalOffsets offsets) {
+    return offsets
+        .producer()
+        .map(Producer::identities)
+        .filter(ids -> !ids.isEmpty() && ids.stream().allMatch(id -> id.value().text().isPresent()))
+        .isPresent();
   }
 
   private static Problem problem(TransactionalOffsets offsets, GroupReference.Bare bare) {

@@ -1,7 +1,6 @@
 package dev.eoslint.rules.offsets;
 
 import dev.eoslint.analyzer.kafka.KafkaVersion;
-import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Consumer;
 import dev.eoslint.analyzer.model.DeliveryHazard;
@@ -50,7 +49,7 @@ public final class GroupIdMissing implements Rule {
   private static final KafkaVersion FIRST_TO_REJECT_BLANK = KafkaVersion.of(4, 0);
 
   private static final String UNLESS_BROADCAST =
-      "If every instance needs every record, as for a cache, suppress this finding: a fixed group gives each record to one instance. Otherwise, ";
+      "If every instance needs every record, as for a cache, suppress this finding: a fixed group gives each record to one instance.";
 
   @Override
   public List<Problem> judge(KafkaApplication application) {
@@ -88,20 +87,18 @@ public final class GroupIdMissing implements Rule {
             "The consumer of a transactional pipeline joins a new group at each start.")
         .withWhy(
             "The offsets that its transactions commit are never used again, so a restart skips or repeats records.")
-        .withFix(
-            UNLESS_BROADCAST + "set %s to a name that stays the same.".formatted(group.spelling()))
+        .withFix("Set %s to a name that stays the same.".formatted(group.spelling()))
+        .unless(UNLESS_BROADCAST, "")
         .withSeverity(Severity.WARNING);
   }
 
   private static Problem anonymous(DeliveryHazard.AnonymousGroup listener) {
-    Problem problem =
-        new HazardText(
-                "Listener has no consumer group, so it joins a new one at each start.",
-                "It keeps no offsets across restarts, so it skips or repeats records, and each instance processes every record.",
-                "Give the listener a consumer group.")
-            .at(listener);
-    return problem
-        .withFix(UNLESS_BROADCAST + Words.decapitalized(problem.fix()))
+    return new HazardText(
+            "Listener has no consumer group, so it joins a new one at each start.",
+            "It keeps no offsets across restarts, so it skips or repeats records, and each instance processes every record.",
+            "Give the listener a consumer group.")
+        .at(listener)
+        .unless(UNLESS_BROADCAST, "")
         .withSeverity(Severity.WARNING)
         .withRelated(listener.processing(), "processes the record");
   }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.ERROR,
     infoIf =
-        "a framework's send follows the end of its transaction, but the topic is named for logs, metrics or traces",
+        "a framework's send follows the end of its transaction, but the topic is named for logs, metrics or traces; or the run is not strict, and an unhandled exception ends the use of the producer",
     evidence = EvidenceClass.UNPROVEN,
     warningIf =
         "a throw, an unhandled exception or close() ends the processing, or the transaction is a framework's",
@@ -184,6 +184,7 @@ public final class TransactionNotCompleted implements Rule {
             .withWhy(BLOCKS_CONSUMERS)
             .withFix(ABORT_ON_FAILURE)
             .withSeverity(Severity.WARNING)
+            .withEvidence(EvidenceClass.ADVISORY)
             .withConfidence(Confidence.MEDIUM));
   }
 

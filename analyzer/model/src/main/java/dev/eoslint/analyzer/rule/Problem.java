@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.rule;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Counterexample;
@@ -134,6 +135,20 @@ public record Problem(
   @Api
   public Problem withFix(String text) {
     return with(copy -> copy.fix = text);
+  }
+
+  /**
+   * Returns this problem with a condition before its fix, and without code, which would be pasted
+   * whatever the author means.
+   *
+   * @param intent a sentence on when to do something else, such as suppressing the finding
+   * @param first what has to precede the fix, as a clause that ends in "then "; may be empty
+   */
+  public Problem unless(String intent, String first) {
+    return with(copy -> {
+      copy.fix = intent + " Otherwise, " + first + Words.decapitalized(fix);
+      copy.fixDetails = new FixDetails(Optional.empty(), fixDetails.cause(), fixDetails.place());
+    });
   }
 
   /** Returns this problem with an automatic fix. */
