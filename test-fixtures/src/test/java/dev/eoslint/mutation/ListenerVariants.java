@@ -142,6 +142,13 @@ final class ListenerVariants {
             "failure is logged",
             AT_MOST_ONCE,
             "skipped",
+            replace(
+                SEND,
+                "try { template.send(\"invoices\", order.substring(1)); } catch (Exception e) { e.printStackTrace(); }")),
+        new Variant(
+            "failure of a send of text is logged",
+            EXACTLY_ONCE,
+            "",
             replace(SEND, "try {" + SEND + "} catch (Exception e) { e.printStackTrace(); }")),
         new Variant(
             "malformed record is skipped",
