@@ -31,7 +31,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf =
-        "only a nonessential call such as an alert is lost, the record is skipped after retries, or the code shows a precaution that eoslint could not confirm",
+        "only a nonessential call such as an alert is lost, the record is skipped after retries, or the code shows a precaution that eoslint could not confirm; or the run is not strict, and a transactional pipeline loses only such a call",
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     evidence = {
@@ -44,8 +44,7 @@ import java.util.stream.Stream;
       EvidenceClass.UNCONFIRMED,
       // This rule also reports lost side work, whatever the cause.
       EvidenceClass.UNCHECKED_SEND,
-      EvidenceClass.EARLY_COMMIT,
-      EvidenceClass.ADVISORY
+      EvidenceClass.EARLY_COMMIT
     },
     tags = {"consumer", "offsets", "failures"})
 @Needs(

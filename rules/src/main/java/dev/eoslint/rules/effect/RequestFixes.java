@@ -1,5 +1,6 @@
 package dev.eoslint.rules.effect;
 
+import dev.eoslint.analyzer.knowledge.names.Words;
 import dev.eoslint.analyzer.model.CandidateFix;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FixContext;
@@ -16,6 +17,11 @@ record RequestFixes(EventKey key, Effect request) {
     if (request.basis() == Effect.Basis.IGNORED_KEY) {
       return SuggestedFix.of(
           "Have the endpoint read the header and store the key in the same transaction as its change. For a known key, it must skip the change and give the same answer.");
+    } else if (key.callOf(request).filter(FixContext.Call::inTask).isPresent()) {
+      // The key of one record would make the server drop the others.
+      return SuggestedFix.of(
+          "If this task collects several records into one request, have the server skip each known record by its own id. Otherwise, "
+              + Words.decapitalized(HEADER));
     }
     return SuggestedFix.choose(
             header()

@@ -1,6 +1,7 @@
 package dev.eoslint.rules.hazard;
 
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.rule.SuggestedFix;
@@ -256,11 +257,12 @@ public final class HarmTexts {
               "");
       case SECONDARY_LOST ->
           at(
-              harm,
-              "The record's offset is committed even if this work fails or does not finish.",
-              "The record is not redelivered, so the work is never retried.",
-              "Finish it before the offset is committed, and let its exception propagate.",
-              FAILS);
+                  harm,
+                  "The record's offset is committed even if this work fails or does not finish.",
+                  "The record is not redelivered, so the work is never retried.",
+                  "Finish it before the offset is committed, and let its exception propagate.",
+                  FAILS)
+              .withEvidence(EvidenceClass.ADVISORY);
       case RETRIED_IN_TRANSACTION ->
           at(
               harm,

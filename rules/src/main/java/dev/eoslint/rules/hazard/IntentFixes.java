@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Effect;
 import dev.eoslint.analyzer.model.FailureHandler;
 import dev.eoslint.analyzer.model.Flow;
+import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.RetryContext;
 import dev.eoslint.analyzer.model.Site;
@@ -51,7 +52,7 @@ public record IntentFixes(KafkaApplication application) {
       case SECONDARY_LOST -> Optional.of("If the work is best effort, suppress this finding.");
       case HAND_OFF, OUT_OF_ORDER ->
           Optional.of(
-              "If the task may be lost, suppress this finding; if it takes minutes, queue it in a table.");
+              "If the task may be lost, suppress this finding; if it is slow, delayed or batched, queue it in a table.");
       case EARLY_COMMIT ->
           Optional.of("If a lost record is better than a repeated one, suppress this finding.");
       default -> Optional.empty();
@@ -75,6 +76,14 @@ public record IntentFixes(KafkaApplication application) {
         why.add(
             "A retry would repeat '%s' at %s, which has no idempotency key."
                 .formatted(call.call(), call.site().briefly())));
+    boolean mayRepeat = repeated.isEmpty() && flows.stream().anyMatch(IntentFixes::mayRepeatWork);
+    if (mayRepeat) {
+      why.add("A retry would repeat all calls for the record, and not all are known to be safe.");
+    }
+    if (harm.kind() == ProvenHarm.Kind.SWALLOWED_IN_TRANSACTION) {
+      why.add(
+          "After a rethrow, every consumer of the output needs read_committed, or it gets the aborted sends too.");
+    }
     event.ifPresent(send ->
         why.add(
             "A rethrow would abort the send at %s, so that event must be sent after the last attempt instead."
@@ -87,8 +96,17 @@ public record IntentFixes(KafkaApplication application) {
     String first =
         event.isPresent()
             ? "move the failure event, then "
-            : repeated.map(any -> "make a retry idempotent, then ").orElse("");
+            : repeated.isPresent() || mayRepeat ? "make a retry idempotent, then " : "";
     return problem.withWhy(String.join(" ", why)).unless(condition, first);
+  }
+
+  /** Returns whether a flow makes a call of which it is not known what a retry does. */
+  private static boolean mayRepeatWork(Flow flow) {
+    return Stream.concat(
+            Stream.of(flow.grounds(), flow.unseenWork()),
+            flow.effects().stream().map(Flow.SideEffect::grounds))
+        .flatMap(grounds -> grounds.gaps().stream())
+        .anyMatch(gap -> gap.doubt() != Grounds.Doubt.LOSS);
   }
 
   private static Optional<Site> first(

@@ -119,8 +119,7 @@ final class LoopProblems {
                 "A later poll commits their offsets, so a crash loses the records that are still"
                     + " queued.")
             .withFix(
-                "Set enable.auto.commit to false, and wait for the tasks of a batch before calling"
-                    + " commitSync().")
+                "Set enable.auto.commit to false, and wait for the tasks of a batch before commitSync().")
             .withRelated(handOver.work(), "processes a record")
             .withRelated(loop.poll(), "the next poll, which commits");
     return auto.setting()

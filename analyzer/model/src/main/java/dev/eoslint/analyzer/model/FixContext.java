@@ -54,6 +54,7 @@ public record FixContext(
    * @param receiver the variable at the start of its chain of calls
    * @param argument its first argument, if that is a variable
    * @param inLoop whether a loop makes it several times for one record
+   * @param inTask whether another thread makes it
    * @param expires whether it saves an object with a time to live
    * @param mappedBySpring whether it calls an interface whose requests Spring's annotations
    *     describe
@@ -65,6 +66,7 @@ public record FixContext(
       Optional<String> receiver,
       Optional<String> argument,
       boolean inLoop,
+      boolean inTask,
       boolean expires,
       boolean mappedBySpring,
       Precondition.Answer findsByString) {}

@@ -116,6 +116,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         receiver,
         Syntax.argumentsAt(site, frame).findFirst().flatMap(Expression::variableName),
         isInLoop(event, records),
+        frame.ownDetachments() > 0,
         effect.kind() == EffectKind.DOCUMENT && client.filter(FixSurvey::expires).isPresent(),
         effect.kind() == EffectKind.HTTP
             && client.stream()
