@@ -139,7 +139,7 @@ final class ClassPathOptionTest {
 
   @Test
   void theBaselineOutlastsAnUpgradeOfTheJar() throws IOException {
-    assertThat(project.run("baseline", starter.option()).exitCode()).isZero();
+    assertThat(project.run("baseline", "--fail-on=info", starter.option()).exitCode()).isZero();
     Path newer = Files.copy(starter.jar(), folder.resolve("shop-kafka-1.3.jar"));
 
     assertThat(project.read(ScratchProject.BASELINE)).contains(HARDCODED).doesNotContain(".jar");

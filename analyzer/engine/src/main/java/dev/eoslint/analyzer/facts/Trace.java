@@ -246,8 +246,10 @@ public final class Trace {
     }
     return outermost(kafkaByDefault, step.frame())
         .or(() ->
-            step.frame().path().stream()
-                .flatMap(call -> Stream.ofNullable(kafkaTemplates.get(call.site())))
+            Stream.concat(
+                    step.frame().path().stream().map(CallStep::site),
+                    step.transactions().kafka().stream().map(ScopeFact::begin))
+                .flatMap(call -> Stream.ofNullable(kafkaTemplates.get(call)))
                 .findFirst());
   }
 

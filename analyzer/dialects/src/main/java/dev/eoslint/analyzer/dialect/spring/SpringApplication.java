@@ -88,6 +88,7 @@ final class SpringApplication implements DialectSession {
     return List.of(
         requirements,
         serializers,
+        managerUsers,
         new PrefixSemantics(producers, module.facts()),
         new ShortLivedFactories(producers, module.facts()),
         deliveries.semantics(),
@@ -98,7 +99,6 @@ final class SpringApplication implements DialectSession {
         new NamedBeans(boot.beanFactory()),
         events,
         new Synchronizations(),
-        managerUsers,
         databases);
   }
 
