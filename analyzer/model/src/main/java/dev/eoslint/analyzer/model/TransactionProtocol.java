@@ -47,9 +47,14 @@ public record TransactionProtocol(
     return calls.stream().filter(call -> call.kind() == kind).toList();
   }
 
-  /** Returns whether some path sends offsets in the transaction that begins at {@code begin}. */
+  /**
+   * Returns whether some paths, but not all, send offsets in the transaction that begins at {@code
+   * begin}. A call that is always in one belongs to its scope, which tells the callers of a shared
+   * helper apart.
+   */
   public boolean maySendOffsetsIn(Site begin) {
     return calls(ProducerCall.Kind.SEND_OFFSETS).stream()
+        .filter(call -> !call.isAlways(ProducerState.InTransaction.class))
         .flatMap(call -> call.before(ProducerState.InTransaction.class).stream())
         .anyMatch(open -> open.begin().equals(begin));
   }
