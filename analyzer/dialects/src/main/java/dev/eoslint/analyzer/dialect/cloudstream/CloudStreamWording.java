@@ -25,7 +25,7 @@ final class CloudStreamWording {
     String rethrow = "Rethrow the exception, and " + deadLetters;
     String withoutHandler = "Remove the error handler, and " + deadLetters;
     String stayOnThread =
-        "Process the record on the listener's thread, and raise %s for throughput."
+        "Process it on the listener's thread, and raise %s."
             .formatted(input.commonKey("consumer.concurrency"));
     String acknowledgeLast = "Call acknowledge() only after the record has been processed.";
     return Wording.NEUTRAL
