@@ -1,6 +1,6 @@
 - name: uses an id for each instance
   fixture: client-properties-file
-  advice: unique to each instance
+  advice: that no other running producer has
   edits:
     - {file: producer.properties, old: 'transactional.id=', new: 'transactional.id=tariffs-${HOSTNAME}'}
 
@@ -12,7 +12,7 @@
 
 - name: uses one id for all instances
   fixture: client-properties-file
-  advice: unique to each instance
+  advice: that no other running producer has
   stays: true
   edits:
     - {file: producer.properties, old: 'transactional.id=', new: 'transactional.id=tariffs'}

@@ -635,7 +635,7 @@
 
 - name: updates a document that lacks the id
   fixture: mongo-increment-by-natural-key
-  advice: as the document id or with a condition
+  advice: with a condition that it is not there yet
   edits:
     - file: BathCounter.java
       old: 'baths.updateOne('
@@ -648,24 +648,6 @@
     - file: BathCounter.java
       old: 'Updates.inc("visitors", 1)'
       new: 'Updates.combine(Updates.inc("visitors", 1), Updates.addToSet("events", eventId))'
-
-- name: uses the event id as the document id
-  fixture: mongo-increment-by-natural-key
-  advice: as the document id or with a condition
-  edits:
-    - file: BathCounter.java
-      old: 'baths.updateOne('
-      new: |-
-        String eventId = visit.topic() + "-" + visit.partition() + "-" + visit.offset();
-                  baths.updateOne(
-    - file: BathCounter.java
-      old: 'Filters.eq("name", visit.key()), Updates.inc("visitors", 1)'
-      new: 'Filters.eq("_id", eventId), Updates.set("name", visit.key()), new UpdateOptions().upsert(true)'
-    - file: BathCounter.java
-      old: 'package is.hverir.springs;'
-      new: |-
-        package is.hverir.springs;
-        import com.mongodb.client.model.UpdateOptions;
 
 - name: declares a library method
   fixture: command-to-unknown-client

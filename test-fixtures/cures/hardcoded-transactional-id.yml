@@ -106,7 +106,7 @@
 
 - name: appends the host in Micronaut
   fixture: micronaut-listener
-  advice: 'pricing-tx-orders-${HOSTNAME:local}'
+  advice: give each its own id
   edits:
     - {file: Pricing.java, old: 'pricing-tx', new: 'pricing-tx-orders-${HOSTNAME:local}'}
 

@@ -13,19 +13,19 @@
 
 - name: uses the pod name in Micronaut
   fixture: micronaut-listener-is-not-fenced-by-its-group
-  advice: StatefulSet pod name
+  advice: give each its own id
   edits:
     - {file: Pricing.java, old: 'random.uuid', new: 'POD_NAME'}
 
 - name: uses the pod name
   fixture: offsets-with-the-group-id-only
-  advice: StatefulSet pod name
+  advice: only then give each instance its own id
   edits:
     - {file: CleaningPlanner.java, old: 'GROUP + randomPart()', new: 'GROUP + System.getenv("POD_NAME")'}
 
 - name: keeps the random part beside the pod name
   fixture: offsets-with-the-group-id-only
-  advice: StatefulSet pod name
+  advice: only then give each instance its own id
   stays: true
   edits:
     - {file: CleaningPlanner.java, old: 'GROUP +', new: 'GROUP + System.getenv("POD_NAME") +'}

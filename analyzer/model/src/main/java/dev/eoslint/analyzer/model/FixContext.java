@@ -54,7 +54,7 @@ public record FixContext(
    * @param receiver the variable at the start of its chain of calls
    * @param argument its first argument, if that is a variable
    * @param inLoop whether a loop makes it several times for one record
-   * @param inTask whether another thread makes it
+   * @param inTask whether a task makes it to which the flow hands its records
    * @param expires whether it saves an object with a time to live
    * @param mappedBySpring whether it calls an interface whose requests Spring's annotations
    *     describe

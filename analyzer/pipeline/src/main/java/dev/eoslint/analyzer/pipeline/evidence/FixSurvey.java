@@ -17,6 +17,7 @@ import dev.eoslint.analyzer.model.FailureDomain;
 import dev.eoslint.analyzer.model.FixContext;
 import dev.eoslint.analyzer.model.Precondition.Answer;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.inbox.InboxSurvey;
 import dev.eoslint.analyzer.pipeline.inbox.Records;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
@@ -116,7 +117,7 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
         receiver,
         Syntax.argumentsAt(site, frame).findFirst().flatMap(Expression::variableName),
         isInLoop(event, records),
-        frame.ownDetachments() > 0,
+        frame.ownDetachments() > 0 && handsOff(),
         effect.kind() == EffectKind.DOCUMENT && client.filter(FixSurvey::expires).isPresent(),
         effect.kind() == EffectKind.HTTP
             && client.stream()
@@ -126,6 +127,13 @@ record FixSurvey(FlowCode code, StoreSetup stores) {
                             method -> type.annotationTypes(method.declaration().annotations())))
                 .anyMatch(name -> name.startsWith("org.springframework.web.")),
         client.map(FixSurvey::findsByString).orElse(Answer.UNKNOWN));
+  }
+
+  /** Returns whether the flow is reported for giving its records to a task that nothing awaits. */
+  private boolean handsOff() {
+    return code.flow().review().suspects().stream()
+        .anyMatch(
+            it -> it.kind() == Suspect.Kind.HAND_OFF && it.outcome() == Suspect.Outcome.REPORTED);
   }
 
   /** Returns what a chain of calls starts with. */
