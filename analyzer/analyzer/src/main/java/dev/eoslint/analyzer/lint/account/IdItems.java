@@ -6,6 +6,7 @@ import dev.eoslint.analyzer.model.Candidate;
 import dev.eoslint.analyzer.model.ClientConfig;
 import dev.eoslint.analyzer.model.Deployment;
 import dev.eoslint.analyzer.model.Environments;
+import dev.eoslint.analyzer.model.FencingById;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.MainSetting;
@@ -90,7 +91,8 @@ record IdItems(KafkaApplication application, MainFindings findings, List<Deploym
               "The prefix is the same in every instance. That is safe only with an id for each partition, which depends on Spring Kafka's version and on the container's producer factory and mode. Not all of these were found.",
               Items.review("each container with this prefix has ids for each partition")));
     } else if (Provenance.differs(id.value())) {
-      return Stream.of(new UniqueParts(id).item(application));
+      return Stream.of(
+          unfenced(id, producer).orElseGet(() -> new UniqueParts(id).item(application)));
     }
     return Stream.of(
         Environments.holdsInProduction(producer, id)
@@ -101,6 +103,20 @@ record IdItems(KafkaApplication application, MainFindings findings, List<Deploym
             : Items.IDS.setAside(
                 site,
                 "This constant id is taken for development, since another profile replaces it."));
+  }
+
+  /**
+   * Returns the item of an id for each instance on a client that is too old for the group to fence
+   * a zombie. Newer clients get a finding on the offsets instead.
+   */
+  private Optional<CheckedItem> unfenced(TransactionalIdentity id, Producer producer) {
+    return FencingById.of(id, producer, application)
+        .filter(reason -> reason == FencingById.OLD_CLIENT)
+        .map(reason ->
+            Items.IDS.notChecked(
+                id.site(),
+                "The id differs between instances, so on this client it is not seen to fence the old owner of a partition.",
+                reason.advice()));
   }
 
   private CheckedItem ofInfo(Finding info, TransactionalIdentity id, Producer producer) {

@@ -97,7 +97,10 @@ final class Sends {
     };
   }
 
-  /** A serializer throws what it likes, and its failure alone does not mark the transaction. */
+  /**
+   * Lets a send throw, and marks its transaction if no serializer can be the cause. A serializer
+   * throws any exception, and leaves the transaction usable.
+   */
   private void mayThrow(Step.Send send, Step step, int records, @Nullable Transaction transaction) {
     try {
       machine.mayThrow(

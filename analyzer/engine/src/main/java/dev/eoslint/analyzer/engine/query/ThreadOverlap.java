@@ -107,7 +107,9 @@ public final class ThreadOverlap {
         || submits(call.name(), call.scope(), in, frame);
   }
 
-  /** The {@code get} of a future, which waits, has no argument or two. */
+  /**
+   * Returns whether a call only reads. The {@code get} of a future waits, with no argument or two.
+   */
   private static boolean isGetter(Expression.Call call) {
     return call.name().equals("get")
         ? call.arguments().size() == 1

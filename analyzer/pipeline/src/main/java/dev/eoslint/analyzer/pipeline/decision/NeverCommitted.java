@@ -4,9 +4,9 @@ import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.FactCollector;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.ir.Statement;
-import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.Site;
@@ -14,7 +14,6 @@ import dev.eoslint.analyzer.model.Suspect;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Reports the sends that the code itself always aborts, such as a failure event in a {@code catch}
@@ -47,7 +46,7 @@ record NeverCommitted(FlowCode code, Search search, FactCollector facts) {
    * that always throws. Anywhere else, the simulation may only have missed the way to the commit.
    */
   private static Optional<Site> placeOnFailingWay(Event send) {
-    return Stream.concat(send.frame().path().stream().map(CallStep::site), Stream.of(send.site()))
+    return Occurrence.of(send).way().stream()
         .filter(call ->
             Syntax.methodAround(call, send.frame()).stream()
                 .anyMatch(method ->

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.exception.Failures;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Effect;
@@ -89,8 +90,7 @@ record RetrySurvey(FlowCode code, Search search) {
         .limit(1)
         .flatMap(event ->
             Stream.concat(
-                    event.frame().path().stream()
-                        .map(CallStep::site)
+                    Occurrence.of(event).way().stream()
                         .takeWhile(call -> !attempt.site().contains(call)),
                     Stream.of(attempt.site()))
                 .flatMap(site -> handlersAt(site, event.frame())))

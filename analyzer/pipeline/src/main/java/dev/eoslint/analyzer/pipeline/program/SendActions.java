@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.dialect.spring.bean.SpringTypes;
 import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.LibraryCalls.Call;
+import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.facts.Operation;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.facts.Transactions;
@@ -15,7 +16,6 @@ import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.ir.TreeWalk;
 import dev.eoslint.analyzer.knowledge.library.ReportingMethods;
 import dev.eoslint.analyzer.knowledge.names.BeanProperties;
-import dev.eoslint.analyzer.model.CallStep;
 import dev.eoslint.analyzer.model.Claim;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.model.TransactionScope;
@@ -25,7 +25,6 @@ import dev.eoslint.analyzer.symbols.TypedExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Describes a Kafka send as a step for the model checker: which transaction it joins, and how the
@@ -80,9 +79,7 @@ record SendActions(FlowCode code, Trace trace, Programs.Role role) {
    * search lets no computation fail, so the failure of a send stands for that of such a call.
    */
   private static boolean isAloneInTry(Event send) {
-    List<Site> way =
-        Stream.concat(send.frame().path().stream().map(CallStep::site), Stream.of(send.site()))
-            .toList();
+    List<Site> way = Occurrence.of(send).way();
     List<Statement> guarded = new ArrayList<>();
     for (Site call : way) {
       Optional<MethodSymbol> method = Syntax.methodAround(call, send.frame());

@@ -132,6 +132,7 @@ public record StoreAccess(
   /** Says that the call gives the entry under {@code keys} the other arguments, or removes it. */
   public void overwrites(List<AbstractValue> keys) {
     if (kind() == EffectKind.KEY_VALUE_STORE) {
+      reporter.ledger().addPut(store(), keys, invocation);
       Store place = placeOf(keys);
       if (invocation.method().startsWith("getAnd")) {
         outcome.returns(StoredReads.readFrom(place, outcome.result(), invocation));

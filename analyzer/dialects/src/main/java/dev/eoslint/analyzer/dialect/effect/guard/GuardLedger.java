@@ -148,6 +148,15 @@ public final class GuardLedger {
     untracedKeys.add(Place.of(write.site(), write.frame()));
   }
 
+  /** Records a put. If its key is random, no earlier lookup is seen to find it in a retry. */
+  public void addPut(Store store, List<AbstractValue> keys, Invocation put) {
+    if (keys.stream().anyMatch(key -> KeyValues.mayBeRandom(key.asValue()))) {
+      Checks.made(put.state()).stream()
+          .filter(check -> check.kind() == Check.Kind.LOOKUP && store.is(check.store()))
+          .forEach(check -> untraced.add(placeOf(check)));
+    }
+  }
+
   /** Returns whether a retry may give this write another key, once all code has run. */
   public boolean hasUntracedKey(Site write, List<CallStep> path) {
     return untracedKeys.contains(new Place(write, path));

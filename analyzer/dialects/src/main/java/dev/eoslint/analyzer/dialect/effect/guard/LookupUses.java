@@ -31,7 +31,7 @@ final class LookupUses {
   /** The lookups whose answers an unknown library gets. */
   private final Set<Site> handedAnswers = new HashSet<>();
 
-  /** The lookups that may fill or prune a collection, on which their label is then missing. */
+  /** The lookups whose answers decide what a collection holds, in a way that is not traced. */
   private final Set<Site> selecting = new HashSet<>();
 
   /** The lookups that list entries, among which the model checker cannot search. */
