@@ -85,16 +85,16 @@ final class CuresTest {
     return Files.readString(Path.of("../rules/src/main/resources/dev/eoslint/rules", rule + ".md"));
   }
 
-  /** Returns the findings that fail a default build, and the advisory ones. */
+  /** Returns the findings that fail a default build, and those of the class "risk". */
   private static List<Finding> failingIn(FixtureResult result) {
     assertThat(result.failures()).as("files that do not parse").isEmpty();
     return result.findings().stream()
-        .filter(it -> it.severity() != Severity.INFO || isAdvisory(it))
+        .filter(it -> it.severity() != Severity.INFO || isRisk(it))
         .filter(it -> !it.rule().equals("not-checked"))
         .toList();
   }
 
-  private static boolean isAdvisory(Finding finding) {
-    return finding.lowered() && finding.evidence().equals(Optional.of(EvidenceClass.ADVISORY));
+  private static boolean isRisk(Finding finding) {
+    return finding.lowered() && finding.evidence().equals(Optional.of(EvidenceClass.RISK));
   }
 }

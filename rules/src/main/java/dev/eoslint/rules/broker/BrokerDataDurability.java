@@ -28,7 +28,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "min.insync.replicas is at or above the replication factor",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "durability"})
 @Needs

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
         "the settings keep the brokers from creating or writing the transaction log or the offsets topic",
     infoIf =
         "the replication factor is 2, min.isr is 1 with only two brokers, or the cluster is one for development",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "durability"})
 @Needs

@@ -25,7 +25,7 @@ import java.util.Optional;
     title = "Producer state expires too early",
     since = "0.1.0",
     severity = Severity.WARNING,
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "transactions", "timeout"})
 @Needs

@@ -27,7 +27,7 @@ import java.util.Set;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "a command leaves transaction.version at 0 or 1",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     kafkaVersions = "brokers 3.6 and later",
     tags = {"broker", "transactions"})

@@ -27,7 +27,7 @@ import java.util.Optional;
     title = "Unclean leader election is enabled",
     since = "0.1.0",
     severity = Severity.WARNING,
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"broker", "durability"})
 @Needs

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the guarantee is explicitly NONE and the job asks for no more",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     tags = {"producer", "durability", "flink"})
 @Needs

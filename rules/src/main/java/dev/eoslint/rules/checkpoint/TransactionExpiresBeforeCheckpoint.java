@@ -31,7 +31,7 @@ import java.util.Optional;
     warningIf =
         "the interval comes from a cluster's configuration file, the timeout exceeds it by less than 50 seconds, or the value is only a placeholder's default",
     infoIf = "the value is a placeholder's default and another reason for a warning holds",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     tags = {"producer", "transactions", "timeouts", "flink"})
 @Needs

@@ -27,7 +27,7 @@ import java.util.List;
     severity = Severity.WARNING,
     infoIf =
         "no pipeline of the producer asks for more, or the value is only a placeholder's default",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     fixable = true,
     tags = {"producer", "idempotence", "configuration"})

@@ -29,7 +29,7 @@ import java.util.List;
     warningIf =
         "clients 3.x or of an unknown version may only turn idempotence off, or the value is only a placeholder's default",
     infoIf = "both reasons for a warning hold",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     kafkaVersions = "3.0.1 and later; all with explicit idempotence or a transactional id",
     fixable = true,

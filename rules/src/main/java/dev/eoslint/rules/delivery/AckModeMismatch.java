@@ -71,7 +71,7 @@ public final class AckModeMismatch implements Rule {
                 + " again or, with auto.offset.reset=latest, skips those that are not processed yet.",
             "Take an Acknowledgment parameter and call acknowledge() when the record has been processed.")
         .at(mismatch)
-        .withEvidence(EvidenceClass.ADVISORY);
+        .withEvidence(EvidenceClass.RISK);
   }
 
   private static Problem getsNoAcknowledgment(AcknowledgmentMismatch mismatch) {

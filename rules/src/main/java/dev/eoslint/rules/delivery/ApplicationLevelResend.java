@@ -28,7 +28,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the producer is not transactional, and its pipeline has no transaction or promise",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     tags = {"producer", "idempotence"})

@@ -29,7 +29,7 @@ import java.util.List;
     infoIf =
         "the database commits first, the topic is named for something nonessential such as alerts, or the code runs in a listener whose record is redelivered",
     confidence = Confidence.MEDIUM,
-    evidence = {EvidenceClass.DUAL_WRITE, EvidenceClass.ADVISORY},
+    evidence = {EvidenceClass.DUAL_WRITE, EvidenceClass.RISK},
     tags = {"producer", "database"})
 @Needs(value = FlowTrait.TRANSACTION, forInfos = FlowTrait.SENDER)
 public final class DualWrite implements Rule {

@@ -29,7 +29,7 @@ import java.util.Optional;
     title = "Record is resent with a new producer",
     since = "0.1.0",
     severity = Severity.WARNING,
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "idempotence"})
 @Needs

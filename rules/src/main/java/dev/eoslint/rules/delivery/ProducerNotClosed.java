@@ -23,7 +23,7 @@ import java.util.List;
     title = "Producer is not closed or flushed",
     since = "0.1.0",
     severity = Severity.WARNING,
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "durability"})
 @Needs

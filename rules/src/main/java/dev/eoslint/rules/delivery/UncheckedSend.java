@@ -41,7 +41,7 @@ import java.util.stream.Stream;
       EvidenceClass.SWALLOWED_SEND,
       EvidenceClass.PRECAUTION,
       EvidenceClass.UNCONFIRMED,
-      EvidenceClass.ADVISORY
+      EvidenceClass.RISK
     },
     tags = {"producer", "durability"})
 @Needs(

@@ -262,7 +262,7 @@ public final class HarmTexts {
                   "The record is not redelivered, so the work is never retried.",
                   "Finish it before the offset is committed, and let its exception propagate.",
                   FAILS)
-              .withEvidence(EvidenceClass.ADVISORY);
+              .withEvidence(EvidenceClass.RISK);
       case RETRIED_IN_TRANSACTION ->
           at(
               harm,

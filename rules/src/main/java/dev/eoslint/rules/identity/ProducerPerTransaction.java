@@ -36,9 +36,7 @@ public final class ProducerPerTransaction implements Rule {
         .filter(producer -> !isShared(producer, application))
         .map(seen -> {
           Problem problem = problem(seen, isFactory(seen, application));
-          return isClosed(seen, application)
-              ? problem.withEvidence(EvidenceClass.ADVISORY)
-              : problem;
+          return isClosed(seen, application) ? problem.withEvidence(EvidenceClass.RISK) : problem;
         })
         .toList();
   }

@@ -39,8 +39,7 @@ public final class BareConsumerGroupMetadata implements Rule {
           && offsets.fromGroup()
           && application.versions().hasGroupMetadataAt(offsets.site())) {
         Problem problem = GroupMetadataFix.addTo(problem(offsets, bare), offsets, bare.groupId());
-        problems.add(
-            isFencedById(offsets) ? problem.withEvidence(EvidenceClass.ADVISORY) : problem);
+        problems.add(isFencedById(offsets) ? problem.withEvidence(EvidenceClass.RISK) : problem);
       }
     }
     return problems;

@@ -37,7 +37,7 @@ import java.util.Optional;
     severity = Severity.ERROR,
     warningIf =
         "the consumer joins a new group at each start, or group.id is blank and the Kafka version is unknown",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     tags = {"consumer", "configuration", "offsets"})
 @Needs

@@ -25,7 +25,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the client version is unknown",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     kafkaVersions = "4.0 and later",
     tags = {"consumer", "offsets"})

@@ -39,7 +39,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "only the names of the variables that hold the addresses differ",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     tags = {"consumer", "producer", "transactions", "offsets"})
 @Needs

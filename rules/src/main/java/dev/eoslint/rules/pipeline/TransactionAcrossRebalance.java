@@ -21,7 +21,7 @@ import java.util.List;
     title = "Transaction spans polls without a rebalance listener",
     since = "0.1.0",
     severity = Severity.WARNING,
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"consumer", "transactions", "rebalance"})
 @Needs

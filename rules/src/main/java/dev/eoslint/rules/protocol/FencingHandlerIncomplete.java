@@ -26,7 +26,7 @@ import java.util.Optional;
     title = "Fencing handler misses InvalidProducerEpochException",
     since = "0.1.0",
     severity = Severity.WARNING,
-    evidence = {EvidenceClass.UNPROVEN, EvidenceClass.ADVISORY},
+    evidence = {EvidenceClass.UNPROVEN, EvidenceClass.RISK},
     confidence = Confidence.MEDIUM,
     kafkaVersions = "2.7 and later",
     tags = {"producer", "transactions", "errors"})

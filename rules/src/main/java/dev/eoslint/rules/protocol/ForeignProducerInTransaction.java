@@ -55,7 +55,7 @@ public final class ForeignProducerInTransaction implements Rule {
     }
     SendProblems.stray(application, DeliveryHazard.StraySend.Reason.PLAIN_PRODUCER)
         .forEach(problems::add);
-    problems.replaceAll(problem -> problem.withEvidence(EvidenceClass.ADVISORY));
+    problems.replaceAll(problem -> problem.withEvidence(EvidenceClass.RISK));
     // Output in a second transaction commits without its offsets, as if there were no first one.
     SendProblems.stray(application, DeliveryHazard.StraySend.Reason.NESTED_TRANSACTION)
         .forEach(problems::add);

@@ -24,7 +24,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the producer is merely never closed",
-    evidence = {EvidenceClass.UNPROVEN, EvidenceClass.ADVISORY},
+    evidence = {EvidenceClass.UNPROVEN, EvidenceClass.RISK},
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "shutdown"})
 @Needs

@@ -184,7 +184,7 @@ public final class TransactionNotCompleted implements Rule {
             .withWhy(BLOCKS_CONSUMERS)
             .withFix(ABORT_ON_FAILURE)
             .withSeverity(Severity.WARNING)
-            .withEvidence(EvidenceClass.ADVISORY)
+            .withEvidence(EvidenceClass.RISK)
             .withConfidence(Confidence.MEDIUM));
   }
 

@@ -30,7 +30,7 @@ import java.util.Set;
     since = "0.1.0",
     severity = Severity.ERROR,
     warningIf = "delivery.timeout.ms is below 120000",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     tags = {"streams", "producer"})
 @Needs

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
     warningIf =
         "Kafka Streams is 3.x or of an unknown version, the value is only a placeholder's default, or no application takes the branch that sets it",
     infoIf = "the first two reasons for a warning hold",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     fixable = true,
     tags = {"streams", "versions"})

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
     title = "Streams internal topics have one replica",
     since = "0.1.0",
     severity = Severity.WARNING,
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"streams", "durability"})
 @Needs

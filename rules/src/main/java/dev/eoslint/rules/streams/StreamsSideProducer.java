@@ -28,7 +28,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the application is not exactly-once, or the topic is named for errors or auditing",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.HIGH,
     tags = {"streams", "producer", "transactions"})
 @Needs

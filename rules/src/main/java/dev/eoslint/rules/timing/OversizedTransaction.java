@@ -34,7 +34,7 @@ import java.util.Optional;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "a main method publishes a table once",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"transactions", "size"})
 @Needs

@@ -90,7 +90,7 @@ public final class PollIntervalShorterThanTransaction implements Rule {
             .withWhy(
                 "The consumer can be removed from its group during a transaction. Its offsets"
                     + " are then rejected and the batch is redone.")
-            .withEvidence(EvidenceClass.ADVISORY)
+            .withEvidence(EvidenceClass.RISK)
             .withFix(SettingFix.change(interval.setting(), timeout.text()).text(" or more."))
             .withRelated(timeout.setting().site(), "the transaction timeout")
             .withRelated(transaction.begin(), transaction.kind().phrase()));

@@ -26,7 +26,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     infoIf = "the timeout is at most 300000 ms, or the value is only a placeholder's default",
-    evidence = EvidenceClass.ADVISORY,
+    evidence = EvidenceClass.RISK,
     confidence = Confidence.MEDIUM,
     tags = {"producer", "transactions", "timeouts"})
 @Needs

@@ -141,13 +141,12 @@ final class EvidenceIndex {
                 .filter(any -> problem.proof().filter(Proof::isComplete).isEmpty())
                 .map(problem::withEvidence)
                 .orElse(problem))
-        .map(problem ->
-            isAdvisory(problem, info) ? problem.withEvidence(EvidenceClass.ADVISORY) : problem)
+        .map(problem -> isRisk(problem, info) ? problem.withEvidence(EvidenceClass.RISK) : problem)
         .toList();
   }
 
-  private static boolean isAdvisory(Problem problem, RuleInfo rule) {
-    return List.of(rule.evidence()).contains(EvidenceClass.ADVISORY)
+  private static boolean isRisk(Problem problem, RuleInfo rule) {
+    return List.of(rule.evidence()).contains(EvidenceClass.RISK)
         && problem.evidence().isEmpty()
         && problem.severity().orElse(rule.severity()) == Severity.WARNING;
   }

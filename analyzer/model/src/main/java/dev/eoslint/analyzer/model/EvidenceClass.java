@@ -49,7 +49,7 @@ public enum EvidenceClass {
    * The code need not fail or lose a record, and the warnings of its rule are not measured to be
    * reliable. A rule that lists this class gives it to each warning that has no other.
    */
-  ADVISORY;
+  RISK;
 
   /** Returns its name in reports, such as {@code unchecked-send}. */
   @Api

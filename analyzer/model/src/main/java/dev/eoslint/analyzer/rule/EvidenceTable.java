@@ -9,7 +9,8 @@ import dev.eoslint.analyzer.model.EvidenceClass;
  * worth fixing, both in the development rounds and on unseen code. {@code
  * verification/benchmarks/services} measures that, and the README of its rounds has the figures.
  * The exception is {@code KEY_SEARCH}, a part of the main checks that is only measured for being
- * true. {@code verification/benchmarks/rules.tsv} has the counts that make a rule {@code ADVISORY}.
+ * true. {@code verification/benchmarks/rules.tsv} has the counts that give a rule the class {@code
+ * RISK}.
  */
 public final class EvidenceTable {
 
@@ -34,7 +35,7 @@ public final class EvidenceTable {
           UNPROVEN,
           OLD_CLIENT,
           FAILING_ABORT,
-          ADVISORY ->
+          RISK ->
           Severity.INFO;
     };
   }
