@@ -18,6 +18,10 @@
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-model</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

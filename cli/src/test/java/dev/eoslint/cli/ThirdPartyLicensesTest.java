@@ -23,7 +23,8 @@ class ThirdPartyLicensesTest {
           "EPL-1.0.txt", "jury trial in any resulting litigation.",
           "EPL-2.0.txt", "accurate notices of copyright ownership.",
           "BSD-2-Clause.txt", "POSSIBILITY OF SUCH DAMAGE.",
-          "BSD-3-Clause.txt", "POSSIBILITY OF SUCH DAMAGE.");
+          "BSD-3-Clause.txt", "POSSIBILITY OF SUCH DAMAGE.",
+          "MIT.txt", "OTHER DEALINGS IN THE SOFTWARE.");
 
   @Test
   void listsExactlyTheBundledLibraries() throws IOException {

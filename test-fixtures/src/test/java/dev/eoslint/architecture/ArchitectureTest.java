@@ -221,6 +221,7 @@ final class ArchitectureTest {
         new Library("org.eclipse.elk", REPORTS),
         new Library("org.commonmark", REPORTS),
         new Library("org.jline", REPORTS),
+        new Library("org.pcollections", CHECKER + ".machine"),
         new Library("org.tomlj", PROJECT + ".gradle"),
         new Library("org.eclipse.lsp4j", LSP),
         new Library("com.github.difflib", REPORTS),

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates a pipeline's program under the {@link Scenario}s that the model checker asks for. It
@@ -42,7 +43,33 @@ final class ScenarioRunner {
   private long visits;
   private boolean tooLong;
 
-  private record Restart(Durable start, Run run) {}
+  /** A run of the restarted process, and the state that it began with. */
+  private static final class Restart {
+    private final Durable start;
+    private final Run run;
+
+    /** The row that last told another state apart. The next crash mostly differs in it too. */
+    private Durable.@Nullable Key telling;
+
+    Restart(Durable start, Run run) {
+      this.start = start;
+      this.run = run;
+    }
+
+    /** Returns whether the run would find the same rows if it began with {@code other}. */
+    boolean fits(Durable other) {
+      if (telling != null && !start.agreesWith(other, telling)) {
+        return false;
+      }
+      for (Durable.Key key : run.rowsRead()) {
+        if (!start.agreesWith(other, key)) {
+          telling = key;
+          return false;
+        }
+      }
+      return true;
+    }
+  }
 
   /**
    * Prepares the runs of a program.
@@ -206,8 +233,8 @@ final class ScenarioRunner {
     List<Restart> earlier =
         restarts.computeIfAbsent(next.after(next.start().withoutRows()), key -> new ArrayList<>());
     for (Restart other : earlier) {
-      if (next.start().agreesWith(other.start(), other.run().rowsRead())) {
-        return other.run();
+      if (other.fits(next.start())) {
+        return other.run;
       }
     }
     Run run = run(next);

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
 
 /**
  * The simulated state that survives a crash, and from which the restarted process begins: the
@@ -50,9 +52,9 @@ public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Ro
     return new Durable(committed, stored, Map.of());
   }
 
-  /** Returns whether a lookup of each of {@code keys} finds the same in both states. */
-  public boolean agreesWith(Durable other, Set<Key> keys) {
-    return keys.stream().allMatch(key -> Objects.equals(rows.get(key), other.rows.get(key)));
+  /** Returns whether a lookup of {@code key} finds the same in both states. */
+  public boolean agreesWith(Durable other, Key key) {
+    return Objects.equals(rows.get(key), other.rows.get(key));
   }
 
   Durable committing(int partition, int offset) {
@@ -64,9 +66,9 @@ public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Ro
   }
 
   Durable writing(Key key, Row row) {
-    Map<Key, Row> changed = new HashMap<>(rows);
-    changed.put(key, row);
-    return new Durable(committed, stored, changed);
+    // A run keeps its state after each write, so the states must share their rows.
+    PMap<Key, Row> shared = rows instanceof PMap<Key, Row> own ? own : HashTreePMap.from(rows);
+    return new Durable(committed, stored, shared.plus(key, row));
   }
 
   private static List<Integer> with(List<Integer> offsets, int partition, int offset) {

@@ -25,6 +25,8 @@ import java.util.function.Supplier;
  * virtual call, binds the arguments, and runs the body inside any framework proxies.
  */
 final class Routines {
+  private static final int FEW_TARGETS = 8;
+
   /** The value of a parameter of a method reference that the caller does not pass. */
   static final Val ABSENT = Data.named("absent argument");
 
@@ -97,24 +99,43 @@ final class Routines {
         }
       }
     }
-    for (Routine target : targets.subList(0, targets.size() - 1)) {
+    List<Routine> few = narrowed(targets);
+    for (Routine target : few.subList(0, few.size() - 1)) {
       if (machine.decisions.decide(
-          hasOverload(target, targets) ? Data.at(target.site()) : Data.named(target.owner()),
-          siteOfChoice(invoke, target),
-          target.isActive())) {
+          symbolOf(target, targets), siteOfChoice(invoke, target), target.isActive())) {
         return target;
       }
     }
-    return targets.get(targets.size() - 1);
+    return few.getLast();
   }
 
-  private static boolean hasOverload(Routine target, List<Routine> targets) {
+  /**
+   * Returns a few of many targets, by choosing one half at a time. The search turns each choice on
+   * the way to a harm, so asking for each target in turn would cost the square of their number.
+   */
+  private List<Routine> narrowed(List<Routine> targets) {
+    if (targets.size() <= FEW_TARGETS) {
+      return targets;
+    }
+    List<Routine> first = targets.subList(0, targets.size() / 2);
+    // No other choice is made at this target, since the last of a few is never asked for.
+    Routine last = first.getLast();
+    boolean takesFirst =
+        machine.decisions.decide(
+            Data.of("up to", symbolOf(last, targets)),
+            last.site(),
+            first.stream().anyMatch(Routine::isActive));
+    return narrowed(takesFirst ? first : targets.subList(first.size(), targets.size()));
+  }
+
+  /** Returns the condition that a target is called. Calls on one class share it. */
+  private static Data symbolOf(Routine target, List<Routine> targets) {
     for (Routine other : targets) {
       if (!other.equals(target) && other.owner().equals(target.owner())) {
-        return true;
+        return Data.at(target.site());
       }
     }
-    return false;
+    return Data.named(target.owner());
   }
 
   /**
