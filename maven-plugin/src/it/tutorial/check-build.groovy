@@ -10,6 +10,7 @@ def folder = new File(workspace, 'eoslint')
 assert folder.mkdir()
 Files.createSymbolicLink(new File(folder, 'test-fixtures').toPath(), new File(checkout, 'test-fixtures').toPath())
 
+def read = { String page -> new File(checkout, page).getText('UTF-8').normalize() }
 def run = { String command ->
   def builder = new ProcessBuilder('sh', '-c', '''
     mvn() { "$MAVEN" -B -ntp -nsu -gs "$SETTINGS" "-Dmaven.repo.local=$REPOSITORY" "$@"; }
@@ -24,9 +25,14 @@ def run = { String command ->
   def process = builder.start()
   [output: process.inputStream.getText('UTF-8'), exitCode: process.waitFor()]
 }
+def addPlugin = { File pom ->
+  def snippet = read('README.md').find(/(?ms)^<plugin>.*?^<\/plugin>/)
+  pom.text = pom.text.replace('<plugins>', "<plugins>\n$snippet")
+}
 def type = { String command, List<String> shown ->
   if (command.startsWith('cd ')) {
     folder = new File(folder, command - 'cd ').canonicalFile
+    addPlugin(new File(folder, 'pom.xml'))
     return
   }
   def outcome = run(command)
@@ -54,7 +60,7 @@ def edit = { File file, List<String> block ->
 }
 
 try {
-  def page = new File(checkout, 'docs/tutorial.md').getText('UTF-8').normalize()
+  def page = read('docs/tutorial.md')
   page.eachMatch(/(?ms)^```(\w+) ?(\S*)\n(.*?)^```/) { all, language, path, text ->
     if (path) {
       edit(new File(folder, path), text.readLines())
@@ -62,7 +68,16 @@ try {
       text.split(/(?m)^[$] /).tail()*.readLines().each { type(it.head(), it.tail()) }
     }
   }
-  assert new File(folder, 'target/eoslint/eoslint-github.txt').exists(): 'The last step has not run.'
+  assert new File(folder, 'target/eoslint/eoslint-github.txt').exists(): 'The pull request was not checked.'
+  def job = (read('docs/ci.md') =~ /(?m)- run: (mvn .*)$/)[0][1]
+  assert page.contains("\$ $job\n"): 'The page does not run the command of the CI job.'
+
+  // The service has started in the last step. That proves the table only if it does not start without it.
+  for (resources in ['src/main/resources', 'target/classes']) {
+    assert new File(folder, "$resources/db/inbox.sql").delete()
+  }
+  def start = run(page.find(/mvn spring-boot:run.*/))
+  assert start.exitCode == 1 && start.output.contains('CREATE TABLE kafka_inbox')
 } finally {
   // Unlike deleteDir(), rm follows no link into the checkout.
   ['rm', '-rf', workspace.path].execute().waitFor()

@@ -10,3 +10,6 @@ spring:
       value-deserializer: org.springframework.kafka.support.serializer.JsonDeserializer
       properties:
         spring.json.value.default.type: com.acme.billing.Order
+  sql:
+    init:
+      schema-locations: classpath:db/*.sql

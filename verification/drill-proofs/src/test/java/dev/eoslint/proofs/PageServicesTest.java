@@ -107,8 +107,8 @@ final class PageServicesTest extends DrillFixture {
       SpringApplicationBuilder application, String[] settings, Function<Drill, DrillResult> drill) {
     try (var context = application.run(settings)) {
       JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
-      jdbc.execute("CREATE TABLE orders (id VARCHAR, status VARCHAR)");
-      jdbc.execute("CREATE TABLE customers (id VARCHAR, points INT)");
+      jdbc.execute("CREATE TABLE IF NOT EXISTS orders (id VARCHAR, status VARCHAR)");
+      jdbc.execute("CREATE TABLE IF NOT EXISTS customers (id VARCHAR, points INT)");
       var listeners = context.getBean(KafkaListenerEndpointRegistry.class);
       return drill.apply(
           Drill.on(broker)
