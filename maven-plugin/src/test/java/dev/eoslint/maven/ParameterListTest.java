@@ -22,6 +22,7 @@ final class ParameterListTest {
   private static final Path PAGE = Path.of("..", "docs", "reference", "maven.md");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(\\w+)` \\| `([\\w.]+)` \\| ([^|]+) \\|");
+  private static final Pattern ANALYZING = Pattern.compile("The goals that analyze are (.*)");
   private static final Pattern GOAL = Pattern.compile("`([\\w-]+)`");
 
   @Test
@@ -35,7 +36,10 @@ final class ParameterListTest {
       }
     }
 
-    assertThat(ROW.matcher(Files.readString(PAGE)).results())
+    String page = Files.readString(PAGE);
+    String analyzing = ANALYZING.matcher(page).results().findFirst().orElseThrow().group(1);
+
+    assertThat(ROW.matcher(page.replace("all that analyze", analyzing)).results())
         .flatMap(ParameterListTest::entries)
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(declared);

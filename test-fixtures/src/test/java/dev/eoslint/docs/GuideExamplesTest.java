@@ -175,15 +175,28 @@ final class GuideExamplesTest {
         .toList();
   }
 
-  /** Writes the service of a page, and the inbox class for the mistake that it cures. */
+  /** Writes the service of a page, with the beans and the inbox class that the page refers to. */
   private void writeService(String page) throws Exception {
     writeFiles(page);
     if (page.equals("mistakes.md")) {
+      writeContainerConfig();
       undoFix(page, 4);
       LintRequest request = new LintRequest(root, List.of(root), LintSettings.defaults());
       new InboxWriter(linter, request, file -> true).write(Progress.NONE);
       writeFiles(page);
     }
+  }
+
+  /** Writes the tutorial's two beans into the default package, which has the service. */
+  private void writeContainerConfig() throws IOException {
+    FencedCodeBlock beans =
+        Page.ofGuide("tutorial.md").codeBlocks().stream()
+            .filter(block -> block.getInfo().endsWith("/ContainerConfig.java"))
+            .findFirst()
+            .orElseThrow();
+    Files.writeString(
+        root.resolve("src/main/java/ContainerConfig.java"),
+        beans.getLiteral().replaceFirst("package .*", ""));
   }
 
   private void writeFiles(String page) throws IOException {

@@ -42,12 +42,18 @@ final class LinksTest {
   }
 
   @Test
-  void theReadmeLeadsToEveryPage() throws IOException {
+  void theReadmeLeadsToEveryPageThroughTheIndex() throws IOException {
     Page readme = Page.read(ROOT.resolve("README.md"));
+    Page index = Page.ofGuide("README.md");
 
-    assertThat(readme.localLinks())
-        .map(link -> target(readme, link))
-        .containsAll(pagesIn("docs", 2).stream().map(Page::file).toList());
+    assertThat(readme.localLinks()).map(link -> target(readme, link)).contains(index.file());
+    assertThat(index.localLinks())
+        .map(link -> target(index, link))
+        .containsAll(
+            pagesIn("docs", 2).stream()
+                .map(Page::file)
+                .filter(file -> !file.equals(index.file()))
+                .toList());
   }
 
   private static boolean works(Page page, String link) {
@@ -69,6 +75,7 @@ final class LinksTest {
             pagesIn("editors", 2),
             pagesIn("test-fixtures", 2),
             pagesIn("verification", 2),
+            pagesIn("verification/benchmarks", 2),
             pagesIn("analyzer/analyzer/src/main/resources", ANY_DEPTH),
             pagesIn("analyzer/dialects/src/main/resources", ANY_DEPTH),
             pagesIn("rules/src/main/resources", ANY_DEPTH))

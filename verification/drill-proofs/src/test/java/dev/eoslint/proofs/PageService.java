@@ -34,23 +34,17 @@ record PageService(Map<String, String> files) {
   /** The page leaves out imports and lets Lombok write the constructor. */
   private static final String IMPORTS =
       """
-      import java.util.Map;
       import org.apache.kafka.clients.consumer.ConsumerRecord;
-      import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-      import org.apache.kafka.common.TopicPartition;
       import org.springframework.beans.factory.annotation.Autowired;
       import org.springframework.context.annotation.*;
       import org.springframework.jdbc.core.JdbcTemplate;
       import org.springframework.kafka.annotation.KafkaListener;
-      import org.springframework.kafka.config.ContainerCustomizer;
       import org.springframework.kafka.core.KafkaTemplate;
-      import org.springframework.kafka.listener.*;
       import org.springframework.stereotype.Component;
-      import org.springframework.util.backoff.FixedBackOff;
       import org.springframework.web.client.RestClient;
       """;
 
-  /** Returns "The correct service" of {@code mistakes.md}. */
+  /** Returns "The correct service" of {@code mistakes.md}, with the tutorial's two beans. */
   static PageService correctService(Path scratch) throws IOException, CheckException {
     String page = Files.readString(ROOT.resolve("docs/mistakes.md"));
     Map<String, String> files = new LinkedHashMap<>();
@@ -63,6 +57,8 @@ record PageService(Map<String, String> files) {
                 + text.replace("@RequiredArgsConstructor", "")
                     .replace("private final", "@Autowired")
             : text);
+    String beans = tutorial().files().get("src/main/java/com/acme/billing/ContainerConfig.java");
+    files.put("src/main/java/ContainerConfig.java", beans.replaceFirst("package .*", ""));
     files.putAll(inboxOf(files, Files.createTempDirectory(scratch, "service")));
     return new PageService(files);
   }
