@@ -14,7 +14,7 @@ inputs:
   fail-on-stale-baseline:
     description: true to fail whenever the baseline needs pruning, false never to. Defaults to the settings file, or else only the entry of a fixed mistake fails.
   fail-on-unchecked:
-    description: true to report an error wherever a main check could not decide, false to only name such places. Defaults to the settings file, or else a warning.
+    description: true to report an error for each place of a main check that was not checked, false to only name such places. Defaults to the settings file, or else a warning.
   min-severity:
     description: info, warning or error. Lower findings are not looked for. Defaults to the settings file, or else info.
   strict:
@@ -28,7 +28,7 @@ inputs:
 
 outputs:
   exit-code:
-    description: 0 for success, 1 for findings, 2 for invalid usage, 3 for an incomplete analysis.
+    description: 0 for success, 1 for findings, 2 for invalid usage, 3 if part of the project was not checked.
     value: ${{ steps.check.outputs.exit-code }}
 
 runs:

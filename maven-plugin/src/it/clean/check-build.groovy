@@ -7,7 +7,7 @@ assert goal >= 0
 
 // Three lines, and then the end of the build.
 assert log[goal + 1] ==~ /\[INFO] Main checks: .*transactional-id 1 passed.*\./
-assert log[goal + 2] ==~ /\[INFO] Analyzed \d+ files \(1 in depth\) in .+ s\. Checked 1 producer.*\./
+assert log[goal + 2] ==~ /\[INFO] Analyzed \d+ files in .+ s\. Checked 1 producer.*\./
 assert log[goal + 3] == '[INFO] No findings.'
 assert log[goal + 4].startsWith('[INFO] -----')
 

@@ -48,5 +48,4 @@ assert named =~ writerLine
 def quiet = log('quiet.log')
 assert quiet =~ readerLine
 assert quiet =~ writerLine
-assert quiet.count('OccupancyBoard.java:27: warning: ') == 1
-assert quiet.count('ReservationTransactions.java:22: warning: ') == 1
+assert quiet.count(reader) == 1 && quiet.count(writer) == 1

@@ -62,14 +62,14 @@ test('places with one cause are one message, with one fix as code', () =>
 test('a check lists its undecided places under their cause', () =>
   visit(browser, report, async (page) => {
     await page.getByRole('button', { name: 'Not checked (10)' }).click();
-    assert.match(await page.getByRole('main').innerText(), /coverage gaps \(unresolved factory: 10/);
+    assert.match(await page.getByRole('main').innerText(), /By cause: unresolved factory \(10\)/);
     assert.ok(await page.getByRole('heading', { name: /container factory '<img>'.*\(10\)/ }).isVisible());
   }));
 
 test('a map counts the same gaps as its text, and shows a long name in full', () => {
   const map = mapOf(RIVALS);
   return visit(browser, map.html, async (page) => {
-    const causes = [...readFileSync(map.text, 'utf8').matchAll(/^Gap: .*?(\d+) gap/gm)];
+    const causes = [...readFileSync(map.text, 'utf8').matchAll(/^Not checked: .*?, (\d+) place/gm)];
     const gaps = causes.reduce((sum, [, count]) => sum + Number(count), 0);
     assert.ok(gaps > 0);
     assert.equal(await page.locator('#views button').last().innerText(), `Not checked (${gaps})`);

@@ -63,7 +63,7 @@ final class BaselineCommand implements Command {
     }
     new RunDetails(arguments, surroundings).ofVersions(update.result());
     for (Notice failure : update.result().failures()) {
-      print(failure.site() + ": incomplete: " + failure.message());
+      print(failure.site() + ": not checked: " + failure.message());
     }
     for (String warning : update.warnings()) {
       print(warning);

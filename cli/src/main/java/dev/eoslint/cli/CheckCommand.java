@@ -42,9 +42,7 @@ final class CheckCommand implements Command {
           "auto, always or never. auto obeys NO_COLOR and FORCE_COLOR. Default: auto.");
 
   static final Option SHOW_GAPS =
-      Usage.flag(
-          "show-gaps",
-          "List everything that could not be checked (the coverage gaps), not only a few examples.");
+      Usage.flag("show-gaps", "List everything that was not checked, not only a few examples.");
 
   static final Option SHOW_INFOS =
       Usage.flag(

@@ -8,7 +8,7 @@ enum ExitCode {
   CLEAN(0, "No finding at or above the failing level."),
   FINDINGS(
       1,
-      "Findings at or above the failing level, a baseline entry whose mistake is fixed, or coverage gaps with --fail-on-gaps."),
+      "Findings at or above the failing level, a baseline entry whose mistake is fixed, or, with --fail-on-gaps, a file or client that was not checked."),
   USAGE(2, "Invalid command line, settings, baseline or Git revision."),
   FAULT(3, "A file could not be analyzed or a report could not be written. Overrides 1."),
   NO_SHUTDOWN(1, "The editor left without shutting the language server down.");

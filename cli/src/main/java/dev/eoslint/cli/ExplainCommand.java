@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.RuleGroup;
 import dev.eoslint.analyzer.rule.RuleDescription;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.GroupListing;
 import dev.eoslint.reports.RuleExplanation;
 import java.io.IOException;
@@ -55,7 +56,10 @@ final class ExplainCommand implements Command {
     if (rule.isEmpty()) {
       throw new UsageException(catalogue.unknown(name) + " 'eoslint rules' lists all rules.");
     }
-    String text = new RuleExplanation(rule.get(), catalogue.onByDefault().contains(name)).text();
+    String text =
+        new RuleExplanation(
+                rule.get(), catalogue.onByDefault().contains(name), Commands.COMMAND_LINE)
+            .text();
     surroundings.forProse(surroundings.out()).write(text.getBytes(StandardCharsets.UTF_8));
     return ExitCode.CLEAN;
   }

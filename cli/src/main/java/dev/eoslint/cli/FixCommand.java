@@ -121,7 +121,7 @@ final class FixCommand implements Command {
     }
     surroundings.out().flush();
     for (Notice failure : outcome.remaining().failures()) {
-      tell(Printable.lines(failure.site() + ": incomplete: " + failure.message()));
+      tell(Printable.lines(failure.site() + ": not checked: " + failure.message()));
     }
     if (outcome.remaining().incomplete()) {
       return ExitCode.FAULT;

@@ -14,6 +14,7 @@ import dev.eoslint.analyzer.source.ClassPathRecord;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.reports.BuildFailure;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.ReportFiles;
@@ -85,7 +86,12 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
         new PrintedFindings(values.path("request").resolveSibling("printed.txt"), result.root());
     console(settings, Duration.ofNanos(System.nanoTime() - start))
         .write(result, surroundings.out(), finding -> log.add(ReportFormat.TEXT, finding));
-    ReportOptions options = new ReportOptions(ToolVersion.number(), surroundings.workingFolder());
+    ReportOptions options =
+        new ReportOptions(
+            ToolVersion.number(),
+            surroundings.workingFolder(),
+            /* listGaps= */ false,
+            Commands.GRADLE);
     for (ReportFormat format : printed) {
       // The annotations of a build add up, while any other format is a document of its own.
       LintResult shown =

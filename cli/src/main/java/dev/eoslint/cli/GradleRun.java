@@ -14,11 +14,14 @@ import dev.eoslint.analyzer.lint.LintRequest;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.analyzer.lint.RuleCatalogue;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.rule.RuleDescription;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.CommittedMap;
 import dev.eoslint.reports.FixLines;
 import dev.eoslint.reports.InboxLines;
@@ -26,6 +29,7 @@ import dev.eoslint.reports.MapFormat;
 import dev.eoslint.reports.Printable;
 import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportOptions;
+import dev.eoslint.reports.RuleExplanation;
 import dev.eoslint.reports.UnifiedDiff;
 import dev.eoslint.reports.WhyReport;
 import java.io.IOException;
@@ -141,7 +145,10 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
     printFailures(result);
     ReportOptions options =
         new ReportOptions(
-            ToolVersion.number(), surroundings.workingFolder(), values.isOn("showGaps"));
+            ToolVersion.number(),
+            surroundings.workingFolder(),
+            values.isOn("showGaps"),
+            Commands.GRADLE);
     MapFormat.TEXT.report(options).write(result, surroundings.out());
     List<String> stale = new ArrayList<>();
     for (Map.Entry<Path, MapFormat> file : files.entrySet()) {
@@ -199,17 +206,30 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
     LintRequest request = place.narrow(request().forVerdicts(), surroundings.workingFolder());
     LintResult result = new Checker(linter.get(), request).run(AskedPlace.COMPARISON);
     printFailures(result);
-    new WhyReport(place.analyzedPath(request, result), place.line(), false, ToolVersion.number())
+    new WhyReport(
+            place.analyzedPath(request, result),
+            place.line(),
+            false,
+            ToolVersion.number(),
+            Commands.GRADLE)
         .write(result, surroundings.out());
     return Optional.empty();
   }
 
-  private Optional<String> explain() {
+  private Optional<String> explain() throws IOException {
     Optional<String> rule = values.value("rule");
+    RuleCatalogue catalogue = linter.get().catalogue();
     Optional<String> unknown =
-        new RuleSelection(rule.stream().toList(), List.of()).unknownRule(linter.get().catalogue());
+        new RuleSelection(rule.stream().toList(), List.of()).unknownRule(catalogue);
     if (unknown.isPresent()) {
       return Optional.of(unknown.get() + " 'gradle eoslintExplain' lists all rules.");
+    }
+    Optional<RuleDescription> found = rule.flatMap(catalogue::find);
+    if (found.isPresent()) {
+      boolean on = catalogue.onByDefault().contains(found.get().name());
+      String text = new RuleExplanation(found.get(), on, Commands.GRADLE).text();
+      surroundings.forProse(surroundings.out()).write(text.getBytes(StandardCharsets.UTF_8));
+      return Optional.empty();
     }
     CommandRun command = new CommandRun(surroundings);
     int exitCode =
@@ -221,7 +241,7 @@ record GradleRun(GradleValues values, Supplier<Linter> linter, Surroundings surr
 
   private void printFailures(LintResult result) throws IOException {
     for (Notice failure : result.failures()) {
-      print(failure.site() + ": incomplete: " + failure.message());
+      print(failure.site() + ": not checked: " + failure.message());
     }
   }
 

@@ -61,7 +61,7 @@ record InboxCommand(Supplier<Linter> linter, Surroundings surroundings) implemen
     }
     new RunDetails(arguments, surroundings).ofVersions(outcome.result());
     for (Notice failure : outcome.result().failures()) {
-      print(failure.site() + ": incomplete: " + failure.message());
+      print(failure.site() + ": not checked: " + failure.message());
     }
     InboxLines lines = new InboxLines(outcome, surroundings.workingFolder());
     for (String line : lines.done()) {

@@ -10,6 +10,7 @@ import dev.eoslint.analyzer.lint.ProjectFolders;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.source.Notice;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.CommittedMap;
 import dev.eoslint.reports.MapFormat;
 import dev.eoslint.reports.MapSummary;
@@ -98,7 +99,7 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
     }
     new RunDetails(arguments, surroundings).ofVersions(result);
     for (Notice failure : result.failures()) {
-      print(failure.site() + ": incomplete: " + failure.message());
+      print(failure.site() + ": not checked: " + failure.message());
     }
     ExitCode exitCode =
         check
@@ -110,7 +111,8 @@ record MapCommand(Supplier<Linter> linter, Surroundings surroundings) implements
   private ExitCode write(LintResult result, List<FormatChoice<MapFormat>> choices, boolean listGaps)
       throws IOException {
     ReportOptions options =
-        new ReportOptions(ToolVersion.number(), surroundings.workingFolder(), listGaps);
+        new ReportOptions(
+            ToolVersion.number(), surroundings.workingFolder(), listGaps, Commands.COMMAND_LINE);
     boolean failed = false;
     for (FormatChoice<MapFormat> choice : choices) {
       Report report = choice.format().report(options);

@@ -19,7 +19,7 @@ record RequireCompiledOption(Arguments arguments) {
 
   private static final String MESSAGE =
       "Kotlin must be compiled before this check. Run 'mvn compile' or 'gradle classes' first,"
-          + " the latter with --rerun-tasks if a file was only touched. To leave the code unchecked, exclude it.";
+          + " the latter with --rerun-tasks if a file was only touched. If the code need not be checked, exclude it.";
 
   /** Returns a result that is incomplete, in every report, if classes are required and missing. */
   LintResult over(LintResult result) {

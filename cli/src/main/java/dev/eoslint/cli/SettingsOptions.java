@@ -53,7 +53,7 @@ final class SettingsOptions {
   private static final Option FAIL_ON_UNCHECKED =
       Usage.negatable(
           "fail-on-unchecked",
-          "Report an error wherever a main check could not decide, or only name such places. Default: a warning, unless the code visibly applies the cure.");
+          "Report an error for each place of a main check that was not checked, or only name such places. Default: a warning, unless the code visibly applies the cure.");
   private static final Option MIN_CONFIDENCE =
       Usage.option(
           "min-confidence",
@@ -88,7 +88,7 @@ final class SettingsOptions {
   private static final Option STRICT =
       Usage.flag(
           "strict",
-          "Also warn about the kinds of finding that often need no fix, and are infos by default.");
+          "Also warn about the less certain kinds of finding, which are infos by default.");
   private static final Option KAFKA_VERSION =
       Usage.option(
           "kafka-version",

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
 import dev.eoslint.analyzer.source.path.Disk;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.WhyReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,7 +74,8 @@ record WhyCommand(Supplier<Linter> linter, Surroundings surroundings) implements
             place.analyzedPath(request, result),
             place.line(),
             format.equals("json"),
-            ToolVersion.number())
+            ToolVersion.number(),
+            Commands.COMMAND_LINE)
         .write(result, surroundings.out());
     return result.incomplete() ? ExitCode.FAULT : ExitCode.CLEAN;
   }

@@ -260,7 +260,7 @@ final class AcceptanceTest {
         """);
 
     assertThat(project.run("baseline", "--fail-on=info").err())
-        .contains("Hopper.kt", "not checked", "0 removed", "unread code were not added");
+        .contains("Hopper.kt", "not checked", "0 removed", "that part were not added");
   }
 
   private void accept(Way way, String statements) throws IOException, InterruptedException {

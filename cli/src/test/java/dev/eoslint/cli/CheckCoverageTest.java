@@ -27,7 +27,7 @@ final class CheckCoverageTest {
 
     assertThat(outcome.exitCode()).isZero();
     assertThat(outcome.err())
-        .contains("1 coverage gap (unsupported language: 1)", "Relay.kt:1:1: gap: ")
+        .contains("Relay.kt:1:1: gap: ", "[unsupported-language]")
         .doesNotContain("Nothing here uses Kafka", "No findings.");
   }
 
@@ -94,8 +94,19 @@ final class CheckCoverageTest {
 
     Outcome outcome = check();
 
-    assertThat(outcome.err()).contains("1 coverage gap (unreadable file: 1)");
+    assertThat(outcome.err()).contains(": incomplete: ", "Part of the project was not checked.");
     assertThat(outcome.exitCode()).isEqualTo(3);
+    assertThat(check("--show-gaps").err()).containsOnlyOnce("[unreadable-file]");
+  }
+
+  @Test
+  void terminalSaysOnceThatAFileWasNotChecked() throws IOException {
+    shop.write("src/main/resources/application.yml", "services:\nkafka: \"the \"old\" barn\"\n");
+
+    assertThat(check("--layout=terminal", "--show-gaps").err())
+        .containsOnlyOnce(": not checked: ")
+        .contains("[unreadable-file]")
+        .doesNotContain("gap", "incomplete", "Not checked: ");
   }
 
   @Test

@@ -72,7 +72,7 @@ final class EncodingsTest {
     Call.Outcome outcome = project.run();
     assertThat(outcome.out()).isEqualTo(clean.out());
     assertThat(outcome.exitCode()).isEqualTo(clean.exitCode());
-    assertThat(outcome.err()).contains("Analyzed 5 files").doesNotContain("Gap:");
+    assertThat(outcome.err()).contains("Analyzed 5 files").doesNotContain(": gap: ");
   }
 
   @ParameterizedTest

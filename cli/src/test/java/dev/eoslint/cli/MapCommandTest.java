@@ -149,7 +149,7 @@ final class MapCommandTest {
     Call.Outcome outcome = project.run("map");
 
     assertThat(outcome.exitCode()).isEqualTo(3);
-    assertThat(outcome.out()).contains("Pricing.on", "The analysis is incomplete.");
+    assertThat(outcome.out()).contains("Pricing.on", "Part of the project was not checked.");
     assertThat(outcome.err()).contains("Broken.java");
   }
 
@@ -189,18 +189,21 @@ final class MapCommandTest {
     assertThat(project.run("map").out())
         .containsPattern("exactly-once.*priced.*\nunknown +\\(anything else\\)")
         .containsSubsequence(
-            "Gap: unseen code", "Pricing.java:14:", "(Pricing.on)", "book", "fix: ");
+            "Not checked: unseen code", "Pricing.java:14:", "(Pricing.on)", "book", "fix: ");
     assertThat(summary()).containsSubsequence("exactly-once to unknown", "Why: ", "book");
   }
 
   @Test
   void checkAndMapGiveOneAccountThatFailsNoRun() throws Exception {
     project.replace(LISTENER, SEND, SEND + "com.vendor.Progress.tick();".repeat(5));
-    String gaps = "Not checked: 5 coverage gaps (unseen code: 5).";
+    String gaps = "Not checked: unseen code (5).";
 
     assertThat(project.run("check", "--fail-on-gaps").exitCode()).isZero();
     assertThat(project.run("check").err())
-        .contains(gaps, "1 pipeline (1 with an unknown guarantee)", "--show-gaps");
+        .contains(
+            "Also not checked: unseen code (2).",
+            "1 pipeline (1 with an unknown guarantee)",
+            "--show-gaps");
     assertThat(project.run("check").err().lines())
         .filteredOn(line -> line.endsWith("[unseen-code]"))
         .hasSize(3);

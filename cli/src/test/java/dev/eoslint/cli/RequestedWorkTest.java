@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A run searches only the pipelines that can have a finding which it asks for. */
 final class RequestedWorkTest {
   private static final String WARNINGS = "--min-severity=warning";
-  private static final String NOT_SEARCHED = "not searched";
+  private static final String NOT_SEARCHED = "cannot have a finding that the run asks for";
   private static final String SWALLOWED = "failure-skipped-then-committed";
   private static final String LISTENER = "stock/src/main/java/Stock.java";
   private static final String UPDATE =
@@ -38,6 +39,13 @@ final class RequestedWorkTest {
   void createProject(@TempDir Path folder) throws IOException {
     project = ScratchProject.create(folder);
     listen("", "try { %s } catch (RuntimeException failure) { }".formatted(UPDATE));
+  }
+
+  /** Returns the HTML report of a check, which has the grounds of each verdict. */
+  private String page(String... options) {
+    return project
+        .run(Stream.concat(Stream.of(options), Stream.of("--format=html")).toArray(String[]::new))
+        .out();
   }
 
   private void listen(String comment, String body) throws IOException {
@@ -69,7 +77,7 @@ final class RequestedWorkTest {
     assertThat(project.findings()).contains(LISTENER + " " + SWALLOWED);
 
     assertThat(project.findings(option)).containsExactly(RELAY + " " + HARDCODED);
-    assertThat(project.run(option).err()).contains("1 pipeline (1 not searched for losses)");
+    assertThat(page(option)).contains(NOT_SEARCHED);
   }
 
   @Test
@@ -78,7 +86,7 @@ final class RequestedWorkTest {
 
     assertThat(project.findings(WARNINGS))
         .contains(LISTENER + " auto-commit-with-async-processing");
-    assertThat(project.run(WARNINGS).err()).doesNotContain(NOT_SEARCHED);
+    assertThat(page(WARNINGS)).doesNotContain(NOT_SEARCHED);
   }
 
   @ParameterizedTest
@@ -102,10 +110,10 @@ final class RequestedWorkTest {
   void verdictsStayUnlessTheRunItselfAsksForLess() throws IOException {
     String map = project.run("map", "--format=json").out();
     assertThat(project.run("map", "--format=json", "--select=" + HARDCODED).out()).isEqualTo(map);
-    assertThat(project.run(WARNINGS, "--fail-on-gaps").err()).doesNotContain(NOT_SEARCHED);
+    assertThat(page(WARNINGS, "--fail-on-gaps")).doesNotContain(NOT_SEARCHED);
 
     project.write(".eoslint.yml", "rules: {at-least-once-delivery: off, main-checks: off}");
-    assertThat(project.run().err()).doesNotContain(NOT_SEARCHED);
+    assertThat(page()).doesNotContain(NOT_SEARCHED);
   }
 
   @Test
@@ -157,7 +165,7 @@ final class RequestedWorkTest {
         """);
 
     assertThat(project.run(WARNINGS).out()).contains("Ledger.java:15:");
-    assertThat(project.run(WARNINGS).err()).doesNotContain(NOT_SEARCHED);
+    assertThat(page(WARNINGS)).doesNotContain(NOT_SEARCHED);
   }
 
   @Test

@@ -67,13 +67,13 @@ final class SavedFilesTest {
     assertThat(project.run().err()).contains("Kubernetes has no kind '" + kind + "'");
 
     project.replace(MANIFEST, kind, "DeploymentReport");
-    assertThat(project.run().err()).doesNotContain("Gap:");
+    assertThat(project.run().err()).doesNotContain(": gap: ");
   }
 
   @Test
   void noBreakSpaceInATemplateIsAGap() throws IOException {
     project.replace(MANIFEST, "replicas: 3", "replicas: {{ .Values.count }}");
-    assertThat(project.run().err()).doesNotContain("Gap:");
+    assertThat(project.run().err()).doesNotContain(": gap: ");
 
     project.replace(MANIFEST, "apiVersion: ", "apiVersion:\u00A0");
     assertThat(project.run().err()).contains("A no-break space follows 'apiVersion:'");

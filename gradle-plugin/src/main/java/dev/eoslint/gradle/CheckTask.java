@@ -64,8 +64,8 @@ public abstract class CheckTask extends EoslintTask {
     override("strict", value);
   }
 
-  /** Lists all coverage gaps. */
-  @Option(option = "show-gaps", description = "Lists all coverage gaps.")
+  /** Lists everything that was not checked. */
+  @Option(option = "show-gaps", description = "Lists everything that was not checked.")
   public void useShowGaps(boolean value) {
     override("showGaps", value);
   }

@@ -59,13 +59,13 @@ public interface EoslintExtension {
    */
   Property<String> getFailOn();
 
-  /** Whether a coverage gap that is not advisory fails the build. */
+  /** Whether the build fails if a whole file or Kafka client was not checked. */
   Property<Boolean> getFailOnGaps();
 
   /** Whether a baseline that needs pruning fails the build. */
   Property<Boolean> getFailOnStaleBaseline();
 
-  /** Whether what one of the four main checks could not decide is an error. */
+  /** Whether each place of a main check that was not checked is an error. */
   Property<Boolean> getFailOnUnchecked();
 
   /** Whether a file that could not be analyzed fails the build. */

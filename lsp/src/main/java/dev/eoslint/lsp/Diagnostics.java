@@ -299,7 +299,7 @@ final class Diagnostics {
         oneLine ? range : new Range(range.getStart(), range.getStart()),
         severity,
         GAP,
-        lines(reason, remedy));
+        lines("Not checked: " + reason, remedy));
   }
 
   private Marker at(Site site, Diagnostic diagnostic) {

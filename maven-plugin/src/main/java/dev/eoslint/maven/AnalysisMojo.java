@@ -37,7 +37,7 @@ public abstract class AnalysisMojo extends AbstractMojo {
   private @Nullable Boolean strict;
 
   /**
-   * Whether all that the four main checks could not decide is an error. Defaults to the settings
+   * Whether each place of a main check that was not checked is an error. Defaults to the settings
    * file. Without it, such a place is a warning, unless the code visibly applies the cure.
    *
    * @since 0.1.0

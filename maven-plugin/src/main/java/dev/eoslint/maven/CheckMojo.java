@@ -3,6 +3,7 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.SharedAnalyses.Shared;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.cache.ResultCache;
@@ -122,8 +123,9 @@ public final class CheckMojo extends GateMojo {
   private @Nullable Boolean failOnIncomplete;
 
   /**
-   * Whether a coverage gap in the module, such as Kafka code in an unsupported language, fails the
-   * build. Advisory gaps never do. Defaults to the settings file, or else <code>false</code>.
+   * Whether the build fails if a whole file or Kafka client of the module was not checked, such as
+   * Kafka code in an unsupported language. Defaults to the settings file, or else <code>false
+   * </code>.
    *
    * @since 0.1.0
    */
@@ -181,7 +183,9 @@ public final class CheckMojo extends GateMojo {
     BuildCheck check = shared.analysis();
     check.recordClassPaths(shared.fresh());
     check.get(new GoalOutput.Checked());
-    ReportOptions options = new ReportOptions(build.toolVersion(), build.startFolder());
+    ReportOptions options =
+        new ReportOptions(
+            build.toolVersion(), build.startFolder(), /* listGaps= */ false, Commands.MAVEN);
     boolean allInfos =
         showInfos || gate.failOn().orElse(check.settings().failOn()).includes(Severity.INFO);
     List<ReportNotWritable> unwritten =

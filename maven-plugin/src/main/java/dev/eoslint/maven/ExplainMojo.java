@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.RuleCatalogue;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.GroupListing;
 import dev.eoslint.reports.RuleExplanation;
 import dev.eoslint.rules.BuiltInRules;
@@ -35,7 +36,9 @@ public final class ExplainMojo extends AbstractMojo {
     String text =
         catalogue
             .find(name)
-            .map(found -> new RuleExplanation(found, catalogue.onByDefault().contains(name)).text())
+            .map(found ->
+                new RuleExplanation(found, catalogue.onByDefault().contains(name), Commands.MAVEN)
+                    .text())
             .or(() -> catalogue.findGroup(name).map(new GroupListing(catalogue)::explanation))
             .orElseThrow(() -> new MojoExecutionException(catalogue.unknown(name)));
     getLog().info(System.lineSeparator() + text);

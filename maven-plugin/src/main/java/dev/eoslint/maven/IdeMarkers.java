@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.WatchedPaths;
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.JarPlaces;
 import dev.eoslint.reports.MavenConsoleLines;
 import java.io.File;
@@ -150,7 +151,7 @@ final class IdeMarkers {
   private record Marker(Site site, int severity, String text) {
 
     static Marker of(Finding finding) {
-      String fix = finding.fix().isEmpty() ? "" : "Fix: " + finding.fix();
+      String fix = finding.fix().isEmpty() ? "" : "Fix: " + Commands.MAVEN.inFix(finding.fix());
       return new Marker(
           finding.site(),
           finding.severity() == Severity.ERROR
@@ -163,7 +164,7 @@ final class IdeMarkers {
       return new Marker(
           gap.site(),
           BuildContext.SEVERITY_WARNING,
-          words(gap.reason(), gap.remedy(), "[coverage-gap]"));
+          words("Not checked:", gap.reason(), gap.remedy()));
     }
 
     /** An IDE marks only the files of a project, so the POM stands for the jars that it brings. */

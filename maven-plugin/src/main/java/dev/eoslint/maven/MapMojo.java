@@ -3,6 +3,7 @@ package dev.eoslint.maven;
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.source.path.FileNames;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.CommittedMap;
 import dev.eoslint.reports.MapFormat;
 import dev.eoslint.reports.MavenConsoleLines;
@@ -89,7 +90,9 @@ public final class MapMojo extends AnalysisMojo {
     Map<Path, MapFormat> files = files(FileNames.resolve(result.root(), result.summary().home()));
     MavenConsoleLines lines = new MavenConsoleLines(result);
     result.failures().forEach(failure -> new ProblemLog(getLog()).warn(lines.of(failure)));
-    ReportOptions options = new ReportOptions(build.toolVersion(), build.startFolder());
+    ReportOptions options =
+        new ReportOptions(
+            build.toolVersion(), build.startFolder(), /* listGaps= */ false, Commands.MAVEN);
     List<String> stale = new ArrayList<>();
     try {
       ByteArrayOutputStream table = new ByteArrayOutputStream();

@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.check.AskedPlace;
 import dev.eoslint.maven.Analyzer.FileAnalysis;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.MavenConsoleLines;
 import dev.eoslint.reports.WhyReport;
 import java.io.ByteArrayOutputStream;
@@ -53,7 +54,7 @@ public final class WhyMojo extends AnalysisMojo {
     file.result().failures().forEach(failure -> new ProblemLog(getLog()).warn(lines.of(failure)));
     ByteArrayOutputStream answer = new ByteArrayOutputStream();
     try {
-      new WhyReport(file.path(), place.line(), false, build.toolVersion())
+      new WhyReport(file.path(), place.line(), false, build.toolVersion(), Commands.MAVEN)
           .write(file.result(), answer);
     } catch (IOException failure) {
       throw new MojoExecutionException("The answer cannot be written.", failure);

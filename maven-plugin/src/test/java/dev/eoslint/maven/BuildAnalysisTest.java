@@ -172,7 +172,8 @@ final class BuildAnalysisTest {
                 .pass(
                     new SharedAnalyses.Shared(withStaleEntry, true),
                     verdictOf("parent", FailingLevel.WARNING)))
-        .withMessageMatching("(?s)eoslint found 1 error.*B.java:1: error.*mistake that is fixed.*");
+        .withMessageMatching(
+            "(?s)eoslint found 1 error.*mistake that is fixed.*at=billing/B.java:1.*");
   }
 
   private GoalOutput.Failure verdictOf(String module, FailingLevel failOn) {

@@ -71,7 +71,7 @@ final class IdeMarkersTest {
         .contains("'prices'", " Fix: ")
         .endsWith("[hardcoded-transactional-id]");
     assertThat(ide.markers().get(1).message())
-        .startsWith("Kotlin is not checked without its compiled classes");
+        .startsWith("Not checked: Kotlin is not checked without its compiled classes");
   }
 
   @Test

@@ -162,7 +162,7 @@ final class ModuleLogTest {
         .containsExactly(
             "[ERROR] "
                 + root.resolve("A.java")
-                + ":[1,1] coverage gap (unreadable-file): It cannot be parsed. Fix: Correct it.");
+                + ":[1,1] not checked (unreadable-file): It cannot be parsed. Fix: Correct it.");
   }
 
   @Test
@@ -175,8 +175,8 @@ final class ModuleLogTest {
     String place = root.resolve("A.java") + ":[1,1]";
     assertThat(logged())
         .startsWith(
-            "[DEBUG] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.",
-            "[INFO] " + place + " coverage gap (unseen-code): It is not seen. Fix: Include it.");
+            "[DEBUG] " + place + " not checked (unseen-code): It is not seen. Fix: Include it.",
+            "[INFO] " + place + " not checked (unseen-code): It is not seen. Fix: Include it.");
   }
 
   @Test
@@ -252,7 +252,7 @@ final class ModuleLogTest {
 
     assertThat(logged())
         .containsExactly(
-            "[INFO] Analyzed 3 files (1 in depth) in 1.5 s. Recognized no Kafka clients.",
+            "[INFO] Analyzed 3 files in 1.5 s. Recognized no Kafka clients.",
             "[INFO] No findings.");
   }
 
@@ -264,7 +264,7 @@ final class ModuleLogTest {
 
     assertThat(logged())
         .containsExactly(
-            "[INFO] Analyzed 3 files (1 in depth) in 1.5 s.",
+            "[INFO] Analyzed 3 files in 1.5 s.",
             "[INFO] 1 error. To learn more:" + " mvn eoslint:explain -Deoslint.rule=a-rule",
             "[INFO] Report: " + root.resolve("eoslint.sarif"));
   }

@@ -105,7 +105,7 @@ final class ProblemLogTest {
         .containsExactly(
             error("A.java"),
             warning(
-                "b.yml", "coverage gap (unreadable-file): It cannot be parsed. Fix: Correct it."),
+                "b.yml", "not checked (unreadable-file): It cannot be parsed. Fix: Correct it."),
             error("C.java"));
   }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The last lines of a build that fails: the causes, and what to do next. */
+/** The last lines of a build that fails: why, and what to do next. The log has the findings. */
 public final class BuildFailure {
 
   private static final String ABOUT_SUPPRESSIONS = "suppressions";
@@ -68,7 +68,7 @@ public final class BuildFailure {
 
   private List<String> ofFaults() {
     List<String> lines =
-        new ArrayList<>(List.of("The analysis is incomplete, so findings may be missing:"));
+        new ArrayList<>(List.of(SummaryLine.PART_NOT_CHECKED + ", so findings may be missing:"));
     result
         .gate()
         .failingFaults(result)
@@ -96,24 +96,25 @@ public final class BuildFailure {
   }
 
   private List<String> ofFindings(Path report, LintResult build, boolean failFast) {
-    FailingCauses causes = FailingCauses.of(result);
     List<Finding> failing =
-        causes.groups().stream().flatMap(cause -> cause.members().stream()).toList();
+        result.findings().stream()
+            .filter(result.gate()::fails)
+            .sorted(Finding.WORST_FIRST)
+            .toList();
     Optional<String> others = ofOtherModules(build);
     List<String> lines = new ArrayList<>();
     lines.add(
-        "eoslint found %s, and 'failOn' is '%s'%s:"
+        "eoslint found %s, and 'failOn' is '%s'.%s"
             .formatted(
                 String.join(", ", MessageCounts.byCause(result).phrases()),
                 result.gate().failOn().word(),
-                others.filter(any -> failFast).map(". %s In this module"::formatted).orElse("")));
-    lines.addAll(causes.lines(this::line));
+                others.filter(any -> failFast).map(" "::concat).orElse("")));
     others.filter(any -> !failFast).ifPresent(lines::add);
     if (!build.failingEntries().isEmpty()) {
       lines.add(StaleEntries.headingFor(build.gate()) + " " + StaleEntries.advice(commands));
     }
     lines.add(
-        "The report '%s' has the details.".formatted(report)
+        "The findings are listed above, and in the report '%s'.".formatted(report)
             + fixable(failing).map(" "::concat).orElse(""));
     failing.stream()
         .map(Finding::site)
@@ -139,16 +140,6 @@ public final class BuildFailure {
         : Optional.of(
             "Other modules have %s."
                 .formatted(String.join(", ", MessageCounts.of(others, build).phrases())));
-  }
-
-  private String line(FindingGroup cause) {
-    return "  %s: %s: %s (%s%s)"
-        .formatted(
-            placeOf(cause.site()),
-            cause.severity().word(),
-            cause.message(),
-            cause.first().rule(),
-            cause.countOfPlaces().map(", "::concat).orElse(""));
   }
 
   /** The fix of an info elsewhere would not make the build pass. */

@@ -1,6 +1,7 @@
 package dev.eoslint.reports;
 
 import dev.eoslint.analyzer.model.InboxClass;
+import java.io.Serializable;
 
 /**
  * How the reader of a report runs eoslint.
@@ -17,7 +18,7 @@ import dev.eoslint.analyzer.model.InboxClass;
  * @param verbose the option that lists every place of a message
  * @param addInbox what writes the inbox class
  */
-record Commands(
+public record Commands(
     String explainPrefix,
     String fix,
     String unsafe,
@@ -28,9 +29,11 @@ record Commands(
     String everySeverity,
     String allInfos,
     String verbose,
-    String addInbox) {
+    String addInbox)
+    implements Serializable {
 
-  static final Commands COMMAND_LINE =
+  /** Those of the command {@code eoslint}. */
+  public static final Commands COMMAND_LINE =
       new Commands(
           "eoslint explain ",
           "eoslint fix",
@@ -44,7 +47,8 @@ record Commands(
           "--verbose",
           InboxClass.COMMAND);
 
-  static final Commands MAVEN =
+  /** The goals of the Maven plugin. */
+  public static final Commands MAVEN =
       new Commands(
           "mvn eoslint:explain -Deoslint.rule=",
           "mvn eoslint:fix",
@@ -58,7 +62,8 @@ record Commands(
           "-X",
           "mvn eoslint:add-inbox");
 
-  static final Commands GRADLE =
+  /** The tasks of the Gradle plugin. */
+  public static final Commands GRADLE =
       new Commands(
           "gradle eoslintExplain --rule=",
           "gradle eoslintFix",
@@ -73,7 +78,7 @@ record Commands(
           "gradle eoslintAddInbox");
 
   /** Returns the text of a fix with the reader's own command. */
-  String inFix(String text) {
+  public String inFix(String text) {
     return text.replace(InboxClass.COMMAND, addInbox);
   }
 

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -182,18 +181,19 @@ public final class ConsoleReport implements Report {
       }
       findings.write(shown.countOfOmitted(commands).map(line -> line + "\n\n").orElse(""));
       findings.flush();
+      List<CoverageGap> gaps = shownGaps();
       if (detail == Detail.QUIET) {
-        printFailures();
+        printFailures(gaps);
         rest.flush();
         return;
       }
-      printNotices();
       NamedItems items = isByPlace() ? NamedItems.byPlace(result) : new NamedItems(result);
+      printNotices(
+          notice -> isRepeated(notice, gap -> gaps.contains(gap) || items.haveLineAt(gap.site())));
       for (String line : items.lines(this::describe)) {
         rest.write(line + "\n");
       }
-      printGaps(result.coverage().gaps(), items);
-      printCauses();
+      printGaps(gaps, items);
       rest.write(MainCheckCounts.of(result).map(line -> line + "\n").orElse(""));
       rest.write(SummaryLine.ofFixes(result, commands).map(line -> line + "\n").orElse(""));
       MessageCounts counts =
@@ -225,29 +225,14 @@ public final class ConsoleReport implements Report {
       }
     }
 
-    /** Repeats what fails the run, unless it is still in sight or Gradle's failure lists it. */
-    private void printCauses() throws IOException {
-      if (style == ConsoleStyle.PLAIN || commands.equals(Commands.GRADLE)) {
-        return;
-      }
-      FailingCauses causes = FailingCauses.of(result);
-      boolean inSight =
-          FindingGroup.of(result.findings(), sources).size() == 1 && result.notices().isEmpty();
-      if (!causes.groups().isEmpty() && !inSight) {
-        rest.write(
-            palette.strong("To fix:")
-                + "\n"
-                + String.join("\n", causes.lines(cause -> line(cause, causes.places(cause))))
-                + "\n\n");
-      }
-    }
-
     /** Even a quiet run says what makes it fail. */
-    private void printFailures() throws IOException {
+    private void printFailures(List<CoverageGap> gaps) throws IOException {
       for (Notice failure : result.failures()) {
-        rest.write(line(failure));
+        if (!isRepeated(failure, gaps::contains)) {
+          rest.write(line(failure));
+        }
       }
-      for (CoverageGap gap : result.coverage().gaps().stream().filter(listed).toList()) {
+      for (CoverageGap gap : gaps) {
         rest.write(line(gap));
       }
       if (!result.failingEntries().isEmpty()) {
@@ -255,11 +240,11 @@ public final class ConsoleReport implements Report {
       }
     }
 
-    private void printNotices() throws IOException {
+    private void printNotices(Predicate<Notice> repeated) throws IOException {
       StaleEntries stale = new StaleEntries(result);
       Set<Notice> omitted = detail == Detail.VERBOSE ? Set.of() : Set.copyOf(stale.omitted());
       for (Notice notice : result.notices()) {
-        if (!omitted.contains(notice)) {
+        if (!omitted.contains(notice) && !repeated.test(notice)) {
           rest.write(line(notice));
         }
       }
@@ -278,24 +263,43 @@ public final class ConsoleReport implements Report {
               : "To prune the baseline: " + commands.prune() + "\n");
     }
 
-    private void printGaps(List<CoverageGap> gaps, NamedItems items) throws IOException {
-      if (gaps.isEmpty()) {
-        return;
+    /** Returns the gaps that get a line: the main ones, and those that were asked for. */
+    private List<CoverageGap> shownGaps() {
+      List<CoverageGap> shown = new ArrayList<>();
+      if (detail != Detail.QUIET) {
+        shown.addAll(MainGaps.of(result).stream().filter(listed.negate()).toList());
       }
-      List<CoverageGap> shown =
-          new ArrayList<>(MainGaps.of(result).stream().filter(listed.negate()).toList());
-      GapCause.of(gaps.stream().filter(listed).toList())
+      GapCause.of(result.coverage().gaps().stream().filter(listed).toList())
           .forEach(cause -> shown.addAll(cause.gaps()));
+      return shown;
+    }
+
+    private void printGaps(List<CoverageGap> shown, NamedItems items) throws IOException {
       for (CoverageGap gap : shown) {
         rest.write(line(gap));
       }
-      long asItems = gaps.stream().filter(listed.negate()).filter(items::standFor).count();
+      List<CoverageGap> gaps = result.coverage().gaps();
+      Set<CoverageGap> printed = Set.copyOf(shown);
+      List<CoverageGap> unlisted =
+          gaps.stream().filter(gap -> !printed.contains(gap) && !items.standFor(gap)).toList();
       rest.write(
-          "Not checked: "
-              + SummaryLine.ofGaps(gaps)
-              + (shown.size() + asItems == gaps.size()
-                  ? ".\n"
-                  : ". Those above matter most. To list all, run with --show-gaps.\n"));
+          SummaryLine.ofUnlisted(unlisted, gaps)
+              .map(line -> line + " To list all, run with --show-gaps.\n")
+              .orElse(""));
+    }
+
+    /** Returns whether the gaps of a failure are printed, which say the same and add the remedy. */
+    private boolean isRepeated(Notice notice, Predicate<CoverageGap> printed) {
+      if (style == ConsoleStyle.PLAIN
+          || notice.level() != Notice.Level.INCOMPLETE
+          || notice.isFault()) {
+        return false;
+      }
+      List<CoverageGap> here =
+          result.coverage().failingGaps().stream()
+              .filter(gap -> gap.site().equals(notice.site()))
+              .toList();
+      return !here.isEmpty() && here.stream().allMatch(printed);
     }
 
     private String describe(NamedItems.Group group) {
@@ -319,10 +323,18 @@ public final class ConsoleReport implements Report {
           + (style == ConsoleStyle.PLAIN ? "" : group.code());
     }
 
+    /** Returns the label of what was not checked. Scripts match the plain style's own word. */
+    private String notChecked(String inPlainStyle) {
+      return style == ConsoleStyle.PLAIN ? inPlainStyle : "not checked";
+    }
+
     private String line(CoverageGap gap) {
-      return "%s: gap: %s [%s]\n"
+      return "%s: %s: %s [%s]\n"
           .formatted(
-              position(gap.site()), Printable.oneLine(Wording.of(gap)), Wording.of(gap.kind()));
+              position(gap.site()),
+              notChecked("gap"),
+              Printable.oneLine(Wording.of(gap)),
+              Wording.of(gap.kind()));
     }
 
     private String line(Finding finding) {
@@ -334,20 +346,11 @@ public final class ConsoleReport implements Report {
               finding.rule());
     }
 
-    private String line(FindingGroup cause, ShortPlaces places) {
-      return Printable.oneLine(
-          "  - %s: %s%s"
-              .formatted(
-                  places.withFile(cause.site()),
-                  cause.message(),
-                  cause.countOfPlaces().map(" (%s)"::formatted).orElse("")));
-    }
-
     private String line(Notice notice) {
       return "%s: %s: %s\n"
           .formatted(
               position(notice.site()),
-              notice.level().name().toLowerCase(Locale.ROOT),
+              notice.level() == Notice.Level.INCOMPLETE ? notChecked("incomplete") : "note",
               Printable.oneLine(notice.message()));
     }
 

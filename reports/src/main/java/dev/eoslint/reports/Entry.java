@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 record Entry(
     Site site, String name, String message, List<String> details, Counterexample counterexample) {
 
+  private static final String GAP = "coverage-gap/";
+  private static final String FAILURE = "incomplete-analysis";
+
   private Entry(Site site, String name, String message, List<String> details) {
     this(site, name, message, details, Counterexample.NONE);
   }
@@ -173,6 +176,14 @@ record Entry(
     return GapCause.of(gaps).stream().map(cause -> ofCause(cause, paths)).toList();
   }
 
+  /** Returns the name as people read it. Programs know a gap or a failure by its {@link #name}. */
+  String label() {
+    if (name.startsWith(GAP)) {
+      return "not checked (" + name.substring(GAP.length()) + ")";
+    }
+    return name.equals(FAILURE) ? "not checked" : name;
+  }
+
   /** Returns position, message, details and steps as printable lines. */
   String text(SitePaths paths) {
     return Stream.of(
@@ -200,7 +211,7 @@ record Entry(
   }
 
   private static Entry ofNotice(Notice notice) {
-    return new Entry(notice.site(), "incomplete-analysis", notice.message(), List.of());
+    return new Entry(notice.site(), FAILURE, notice.message(), List.of());
   }
 
   private static Entry ofCause(GapCause cause, SitePaths paths) {
@@ -218,16 +229,16 @@ record Entry(
     return new Entry(first.site(), first.name(), first.message(), details);
   }
 
-  static Entry ofItems(NamedItems.Group group) {
+  static Entry ofItems(NamedItems.Group group, Commands commands) {
     return new Entry(
-        group.site(), "%s (%s)".formatted(group.label(), group.checks()), group.text(), List.of());
+        group.site(),
+        "%s (%s)".formatted(group.label(), group.checks()),
+        commands.inFix(group.text()),
+        List.of());
   }
 
   static Entry ofGap(CoverageGap gap) {
     return new Entry(
-        gap.site(),
-        "coverage-gap/" + Wording.of(gap.kind()),
-        gap.reason(),
-        List.of("Fix: " + gap.remedy()));
+        gap.site(), GAP + Wording.of(gap.kind()), gap.reason(), List.of("Fix: " + gap.remedy()));
   }
 }

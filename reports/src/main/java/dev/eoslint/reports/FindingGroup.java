@@ -162,12 +162,6 @@ record FindingGroup(List<Finding> members) {
             countOfUnlisted(some).map(" "::concat).orElse(""));
   }
 
-  /** Returns {@code 4 places}; empty if there is one, or the heading counts them. */
-  Optional<String> countOfPlaces() {
-    long count = members.stream().map(Finding::site).distinct().count();
-    return count > 1 && review().isEmpty() ? Optional.of(count + " places") : Optional.empty();
-  }
-
   static <T> List<T> listed(List<T> places) {
     return places.subList(0, Math.min(places.size(), LISTED_PLACES));
   }

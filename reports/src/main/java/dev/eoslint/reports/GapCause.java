@@ -53,12 +53,12 @@ record GapCause(CoverageGap.Kind kind, String remedy, List<CoverageGap> gaps) {
         .toList();
   }
 
-  /** Returns {@code unseen code, 12 gaps in 3 pipelines}. */
+  /** Returns {@code unseen code, 12 places in 3 pipelines}. */
   String title() {
     long pipelines = gaps.stream().flatMap(gap -> gap.pipelines().stream()).distinct().count();
     return Wording.of(kind).replace('-', ' ')
         + ", "
-        + Wording.counted(gaps.size(), "gap")
+        + Wording.counted(gaps.size(), "place")
         + (pipelines == 0 ? "" : " in " + Wording.counted(pipelines, "pipeline"));
   }
 }

@@ -30,7 +30,7 @@ record GapLines(List<GapCause> causes, Function<CoverageGap, String> line) {
 
   private Stream<String> block(GapCause cause, List<CoverageGap> shown) {
     List<String> lines = new ArrayList<>();
-    lines.add("Gap: " + cause.title());
+    lines.add("Not checked: " + cause.title());
     shown.forEach(gap -> lines.add("  " + line.apply(gap)));
     if (shown.size() < cause.gaps().size()) {
       lines.add("  and " + (cause.gaps().size() - shown.size()) + " more");

@@ -48,7 +48,8 @@ public enum MapFormat {
       case TEXT -> new MapTextReport(options.workingFolder(), options.listGaps());
       case JSON -> new MapJsonReport(options.toolVersion());
       case MARKDOWN -> new MapMarkdownReport();
-      case HTML -> new MapHtmlReport(options.toolVersion(), MapHtmlReport.View.MAP);
+      case HTML ->
+          new MapHtmlReport(options.toolVersion(), MapHtmlReport.View.MAP, options.commands());
     };
   }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * The map and the findings as one HTML file. User text enters it only as JSON, and its content
  * security policy allows nothing but its own script and styles.
  */
-record MapHtmlReport(String toolVersion, View firstView) implements Report {
+record MapHtmlReport(String toolVersion, View firstView, Commands commands) implements Report {
 
   /** What the page can open on. */
   enum View {
@@ -69,7 +69,9 @@ record MapHtmlReport(String toolVersion, View firstView) implements Report {
     ByteArrayOutputStream data = new ByteArrayOutputStream();
     JsonOutput.write(
         data,
-        json -> new MapPageData(json.setPrettyPrinter(null), result).write(toolVersion, firstView));
+        json ->
+            new MapPageData(json.setPrettyPrinter(null), result, commands)
+                .write(toolVersion, firstView));
     return data.toString(StandardCharsets.UTF_8).replace("<", "\\u003C");
   }
 

@@ -34,10 +34,12 @@ final class MapPageData {
 
   private final JsonGenerator json;
   private final LintResult result;
+  private final Commands commands;
   private final Sources sources;
   private final BoxLabels labels;
 
-  MapPageData(JsonGenerator json, LintResult result) {
+  MapPageData(JsonGenerator json, LintResult result, Commands commands) {
+    this.commands = commands;
     this.json = json;
     this.result = result;
     this.sources = new Sources(result);
@@ -50,8 +52,7 @@ final class MapPageData {
     json.writeStringField("firstView", Wording.identifier(firstView));
     objects(json, "verdicts", List.of(Guarantee.values()), this::words);
     json.writeStringField(
-        "summary",
-        SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE).replace('\n', ' '));
+        "summary", SummaryLine.of(result, Optional.empty(), commands).replace('\n', ' '));
     List<CoverageGap> gaps =
         firstView == MapHtmlReport.View.MAP
             ? result.coverage().allGaps()
@@ -97,7 +98,7 @@ final class MapPageData {
         "fixes",
         group.fixes(),
         fix -> {
-          json.writeStringField("fix", fix.text());
+          json.writeStringField("fix", commands.inFix(fix.text()));
           snippet(fix.snippet());
           objects(json, "places", fix.members(), member -> JsonFields.range(json, member.site()));
         });
@@ -136,7 +137,7 @@ final class MapPageData {
     json.writeStringField("severity", finding.severity().word());
     json.writeStringField("message", finding.message());
     json.writeStringField("why", finding.why());
-    json.writeStringField("fix", finding.fix());
+    json.writeStringField("fix", commands.inFix(finding.fix()));
     snippet(finding.fixDetails().snippet());
     strings(json, "checks", checksOf(finding));
     json.writeStringField("status", status);
@@ -163,9 +164,9 @@ final class MapPageData {
   private void notChecked(PageGap item) throws IOException {
     Entry entry = item.entry();
     json.writeStringField("title", item.title());
-    json.writeStringField("name", entry.name());
+    json.writeStringField("name", entry.label());
     json.writeStringField("message", entry.message());
-    strings(json, "details", entry.details());
+    strings(json, "details", entry.details().stream().map(commands::inFix).toList());
     strings(json, "verdicts", item.verdicts());
     snippet(item.fixDetails().snippet());
     cause(item.fixDetails().cause());

@@ -22,7 +22,7 @@ public final class MapSummary {
     return ofVerdicts(result.guarantees().map())
         + ofPeers(result)
         + (gaps.isEmpty() ? "" : " Not checked: " + SummaryLine.ofGaps(gaps) + ".")
-        + (result.incomplete() ? " The analysis is incomplete." : "");
+        + (result.incomplete() ? " " + SummaryLine.PART_NOT_CHECKED + "." : "");
   }
 
   static String ofVerdicts(GuaranteeMap map) {

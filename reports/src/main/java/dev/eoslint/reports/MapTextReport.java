@@ -221,7 +221,7 @@ record MapTextReport(Path workingFolder, boolean listGaps) implements Report {
     return (listGaps ? lines.all() : lines.examples())
             .stream().map(line -> line + "\n").collect(joining())
         + (!listGaps && lines.examplesOmitSome()
-            ? "To list all gaps, run with --show-gaps, or open the HTML map.\n"
+            ? "To list all places, run with --show-gaps, or open the HTML map.\n"
             : "");
   }
 

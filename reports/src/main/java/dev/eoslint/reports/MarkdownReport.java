@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A page for a job summary or a pull request comment, with the most severe findings first. */
-final class MarkdownReport implements Report {
+record MarkdownReport(Commands commands) implements Report {
 
   /** In characters, for all sections. It is below the 65,536 that GitHub allows in a comment. */
   private static final int PAGE_LIMIT = 64_000;
@@ -27,7 +27,7 @@ final class MarkdownReport implements Report {
     errors.addAll(items(stale, paths));
     int limit = PAGE_LIMIT / (weakened.isEmpty() ? 4 : 5);
     MessageCounts counts = MessageCounts.byCause(result);
-    String summary = SummaryLine.of(result, Optional.empty(), Commands.COMMAND_LINE);
+    String summary = SummaryLine.of(result, Optional.empty(), commands);
     String page =
         "## "
             + Tool.NAME
@@ -60,7 +60,7 @@ final class MarkdownReport implements Report {
     list.addAll(items(Entry.notes(result), paths));
     for (NamedItems.Group group : items.groups()) {
       list.add(
-          item(Entry.ofItems(group), paths)
+          item(Entry.ofItems(group, commands), paths)
               + group.snippets().stream()
                   .map(code -> FixCode.fenced(code).indent(2))
                   .collect(Collectors.joining()));
@@ -89,7 +89,7 @@ final class MarkdownReport implements Report {
     return section.toString();
   }
 
-  private static List<String> messages(LintResult result, Severity severity, SitePaths paths) {
+  private List<String> messages(LintResult result, Severity severity, SitePaths paths) {
     return FindingGroup.of(
             result.inReadingOrder().stream()
                 .filter(finding -> finding.severity() == severity)
@@ -100,12 +100,14 @@ final class MarkdownReport implements Report {
         .toList();
   }
 
-  private static String fixes(FindingGroup group) {
+  private String fixes(FindingGroup group) {
     List<FindingGroup.SharedFix> fixes = group.fixes();
     StringBuilder list = new StringBuilder();
     for (FindingGroup.SharedFix fix : fixes) {
       String scope = fixes.size() > 1 ? group.leadOf(fix.members()) : "";
-      list.append("  - ").append(MarkdownText.prose("Fix: " + scope + fix.text())).append('\n');
+      list.append("  - ")
+          .append(MarkdownText.prose("Fix: " + scope + commands.inFix(fix.text())))
+          .append('\n');
       fix.snippet().ifPresent(code -> list.append(FixCode.fenced(code).indent(4)));
     }
     return list.toString();
@@ -118,7 +120,7 @@ final class MarkdownReport implements Report {
   private static String item(Entry entry, SitePaths paths) {
     StringBuilder item =
         new StringBuilder("- **")
-            .append(MarkdownText.prose(entry.name()))
+            .append(MarkdownText.prose(entry.label()))
             .append("** at ")
             .append(MarkdownText.code(paths.position(entry.site())))
             .append(": ")

@@ -147,32 +147,30 @@ public final class MavenConsoleLines {
         .toList();
   }
 
-  /** Returns {@code /absolute/path:[line,column] coverage gap (kind): reason and remedy}. */
+  /** Returns {@code /absolute/path:[line,column] not checked (kind): reason and remedy}. */
   public String of(CoverageGap gap) {
-    return "%s coverage gap (%s): %s"
+    return "%s not checked (%s): %s"
         .formatted(
             position(gap.site()), Wording.of(gap.kind()), Printable.oneLine(Wording.of(gap)));
   }
 
   /**
-   * Returns those of the three main gaps that are advisory, and where to find any others. The
-   * caller logs the gaps that are not advisory.
+   * Returns those of the three main gaps that are advisory, and a line that counts the gaps which
+   * the log leaves out. The caller logs the {@link #gapsToWarnOf}.
    */
   public List<String> advisoryGaps() {
-    List<String> lines =
-        new ArrayList<>(
-            MainGaps.of(result).stream()
-                .filter(gap -> gap.kind().isAdvisory())
-                .map(this::of)
-                .toList());
+    List<CoverageGap> main =
+        MainGaps.of(result).stream().filter(gap -> gap.kind().isAdvisory()).toList();
+    Set<CoverageGap> warned = Set.copyOf(gapsToWarnOf());
     NamedItems items = new NamedItems(result);
-    long advisory =
-        result.coverage().gaps().stream()
-            .filter(gap -> gap.kind().isAdvisory() && !items.standFor(gap))
-            .count();
-    if (lines.size() < advisory) {
-      lines.add("The gaps above matter most. The SARIF report and the debug log (-X) list all.");
-    }
+    List<CoverageGap> gaps = result.coverage().gaps();
+    List<CoverageGap> unlisted =
+        gaps.stream()
+            .filter(gap -> !main.contains(gap) && !warned.contains(gap) && !items.standFor(gap))
+            .toList();
+    List<String> lines = new ArrayList<>(main.stream().map(this::of).toList());
+    SummaryLine.ofUnlisted(unlisted, gaps)
+        .ifPresent(line -> lines.add(line + " The SARIF report and the debug log (-X) list all."));
     return lines;
   }
 
@@ -193,9 +191,10 @@ public final class MavenConsoleLines {
     return gaps.stream().filter(gap -> !repeated.contains(gap)).toList();
   }
 
-  /** Returns the items of the main checks that were not checked or are set aside. */
+  /** Returns the {@link NamedItems}, without those that one of the {@link #gapsToWarnOf} names. */
   public List<String> mainCheckItems() {
     return new NamedItems(result)
+        .without(gapsToWarnOf())
         .lines(group ->
             "%s %s (%s): %s"
                 .formatted(
@@ -246,9 +245,7 @@ public final class MavenConsoleLines {
    * @param elapsed how long the run took; not told when empty
    */
   public String summary(Optional<Duration> elapsed) {
-    List<CoverageGap> gaps = result.coverage().gaps();
-    return (gaps.isEmpty() ? "" : "Not checked: " + SummaryLine.ofGaps(gaps) + ". ")
-        + SummaryLine.of(result, elapsed, Commands.MAVEN);
+    return SummaryLine.of(result, elapsed, Commands.MAVEN);
   }
 
   /** Returns the line that counts the fixable findings; empty if there are none. */

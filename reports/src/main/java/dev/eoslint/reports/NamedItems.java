@@ -71,7 +71,7 @@ final class NamedItems {
     }
 
     String label() {
-      return items.get(0).outcome() == Outcome.NOT_CHECKED ? "not checked" : "set aside";
+      return MainCheckCounts.words(items.get(0).outcome());
     }
 
     String checks() {
@@ -151,6 +151,22 @@ final class NamedItems {
         placesOf(account.items().stream().filter(item -> item.outcome() == Outcome.ACCEPTED));
   }
 
+  private NamedItems(List<Group> groups, NamedItems all) {
+    this.groups = groups;
+    this.named = all.named;
+    this.accepted = all.accepted;
+  }
+
+  /** Returns these items without the groups that have one of {@code gaps} at each place. */
+  NamedItems without(List<CoverageGap> gaps) {
+    Set<Site> told = gaps.stream().map(gap -> Scopes.start(gap.site())).collect(Collectors.toSet());
+    return new NamedItems(
+        groups.stream()
+            .filter(group -> !told.containsAll(placesOf(group.items().stream())))
+            .toList(),
+        this);
+  }
+
   /** Returns the items with a group for each place. */
   static NamedItems byPlace(LintResult result) {
     return new NamedItems(result, /* merged= */ false);
@@ -193,10 +209,17 @@ final class NamedItems {
     List<String> lines = new ArrayList<>(groups.stream().limit(SHOWN).map(line).toList());
     if (groups.size() > SHOWN) {
       lines.add(
-          "Not shown: %s more not checked or set aside. The JSON report lists all under mainChecks."
+          "Not shown: %s more. The JSON report lists all under mainChecks."
               .formatted(groups.size() - SHOWN));
     }
     return lines;
+  }
+
+  /** Returns whether one of the {@link #lines} is about this place alone. */
+  boolean haveLineAt(Site site) {
+    return groups.stream()
+        .limit(SHOWN)
+        .anyMatch(group -> placesOf(group.items().stream()).equals(Set.of(Scopes.start(site))));
   }
 
   /** Returns whether an item stands for a gap. Accepting the item does not bring its gap back. */

@@ -42,7 +42,8 @@ record PageGap(String title, Entry entry, List<String> verdicts, FixDetails fixD
 
   private static Stream<PageGap> failures(LintResult result) {
     return Entry.failures(result).stream()
-        .map(failure -> new PageGap("Incomplete analysis", failure, List.of(), FixDetails.NONE));
+        .map(failure ->
+            new PageGap("File that could not be analyzed", failure, List.of(), FixDetails.NONE));
   }
 
   private static Stream<PageGap> places(LintResult result) {

@@ -70,12 +70,13 @@ public enum ReportFormat {
       case JSON -> new JsonReport(options.toolVersion());
       case SARIF -> (result, out) -> sarif(result, options).write(result, out);
       case GITHUB -> new GitHubReport();
-      case MARKDOWN -> new MarkdownReport();
+      case MARKDOWN -> new MarkdownReport(options.commands());
       case GITLAB -> new GitLabReport();
       case CHECKSTYLE -> new CheckstyleReport();
       case JUNIT -> new JUnitReport();
       case SONAR -> new SonarReport();
-      case HTML -> new MapHtmlReport(options.toolVersion(), MapHtmlReport.View.FINDINGS);
+      case HTML ->
+          new MapHtmlReport(options.toolVersion(), MapHtmlReport.View.FINDINGS, options.commands());
     };
   }
 

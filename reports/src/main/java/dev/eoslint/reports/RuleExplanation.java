@@ -8,20 +8,22 @@ public final class RuleExplanation {
 
   private final RuleDescription rule;
   private final boolean onByDefault;
+  private final Commands commands;
 
   /**
    * Creates an explanation.
    *
    * @param onByDefault whether the rule runs unless the settings say otherwise
    */
-  public RuleExplanation(RuleDescription rule, boolean onByDefault) {
+  public RuleExplanation(RuleDescription rule, boolean onByDefault, Commands commands) {
+    this.commands = commands;
     this.rule = rule;
     this.onByDefault = onByDefault;
   }
 
   /** Returns the page, the facts, and how to silence the rule, with a final line feed. */
   public String text() {
-    return PlainPage.of(rule.page().text()) + "\n" + facts() + "\n" + silencing();
+    return PlainPage.of(commands.inFix(rule.page().text())) + "\n" + facts() + "\n" + silencing();
   }
 
   private String facts() {
@@ -31,7 +33,7 @@ public final class RuleExplanation {
         + otherSeverities()
         + fact("confidence", rule.confidence().word())
         + fact("default", onByDefault ? "on" : "off")
-        + (rule.fixable() ? fact("fixable", "with eoslint fix") : "")
+        + (rule.fixable() ? fact("fixable", "with " + commands.fix()) : "")
         + fact("since", "eoslint " + rule.since())
         + fact("kafka", rule.kafkaVersions())
         + fact("tags", String.join(", ", rule.tags()));

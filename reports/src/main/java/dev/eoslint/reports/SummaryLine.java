@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 /** The last two lines of a run: what was analyzed, and what was found. */
 final class SummaryLine {
 
+  /** The start of a sentence on a run with an unread file or an internal error. */
+  static final String PART_NOT_CHECKED = "Part of the project was not checked";
+
   private SummaryLine() {}
 
   /**
@@ -46,7 +49,7 @@ final class SummaryLine {
     }
 
     if (result.incomplete()) {
-      line.append(" The analysis is incomplete.");
+      line.append(" " + PART_NOT_CHECKED + ".");
     }
     worst(result)
         .ifPresent(
@@ -78,15 +81,24 @@ final class SummaryLine {
         counted(safe, "finding") + " fixable with '" + commands.fix() + "'" + more + ".");
   }
 
-  /** Returns the gaps counted by kind: {@code 2 coverage gaps (unsupported language: 2)}. */
+  /** Returns the gaps counted by kind: {@code unsupported language (2), unseen code (1)}. */
   static String ofGaps(List<CoverageGap> gaps) {
     Map<CoverageGap.Kind, Long> counts =
         gaps.stream()
             .collect(Collectors.groupingBy(CoverageGap::kind, TreeMap::new, Collectors.counting()));
-    return counted(gaps.size(), "coverage gap")
-        + counts.entrySet().stream()
-            .map(kind -> Wording.of(kind.getKey()).replace('-', ' ') + ": " + kind.getValue())
-            .collect(Collectors.joining(", ", " (", ")"));
+    return counts.entrySet().stream()
+        .map(kind -> Wording.of(kind.getKey()).replace('-', ' ') + " (" + kind.getValue() + ")")
+        .collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Returns the sentence that counts the gaps which a log has left out; empty if there are none.
+   *
+   * @param all the gaps of the run, of which the log has listed the others
+   */
+  static Optional<String> ofUnlisted(List<CoverageGap> unlisted, List<CoverageGap> all) {
+    String lead = unlisted.size() < all.size() ? "Also not checked: " : "Not checked: ";
+    return unlisted.isEmpty() ? Optional.empty() : Optional.of(lead + ofGaps(unlisted) + ".");
   }
 
   private static String understood(LintResult result) {
@@ -113,27 +125,13 @@ final class SummaryLine {
 
   private static String withoutVerdict(LintResult result) {
     int unknown = result.coverage().unknownPipelines();
-    long skipped = result.guarantees().pipelines().stream().filter(it -> !it.isSearched()).count();
-    List<String> parts = new ArrayList<>();
-    if (unknown > 0) {
-      parts.add(unknown + " with an unknown guarantee");
-    }
-    if (skipped > 0) {
-      parts.add(skipped + " not searched for losses");
-    }
-    return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
+    return unknown == 0 ? "" : " (" + unknown + " with an unknown guarantee)";
   }
 
   private static String analyzed(LintResult result, Optional<Duration> elapsed) {
     int files = result.summary().javaFiles() + result.summary().configurationFiles();
     String time = elapsed.map(taken -> " in " + seconds(taken) + " s").orElse("");
-    return "Analyzed "
-        + counted(files, "file")
-        + " ("
-        + result.summary().analyzedFiles()
-        + " in depth)"
-        + time
-        + ".";
+    return "Analyzed " + counted(files, "file") + time + ".";
   }
 
   /** Rounds to tenths. A formatter would read the data of locales, at the end of every run. */

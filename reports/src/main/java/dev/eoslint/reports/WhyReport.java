@@ -23,8 +23,10 @@ import java.util.stream.Collectors;
  * @param file relative to the root of the run
  * @param line empty for the whole file
  * @param json whether to write JSON instead of text
+ * @param commands those that the text advises
  */
-public record WhyReport(String file, OptionalInt line, boolean json, String toolVersion)
+public record WhyReport(
+    String file, OptionalInt line, boolean json, String toolVersion, Commands commands)
     implements Report {
 
   /** It grows when a field goes away or changes its meaning. */
@@ -37,7 +39,7 @@ public record WhyReport(String file, OptionalInt line, boolean json, String tool
       JsonOutput.write(out, document -> write(why, document));
     } else {
       String text =
-          new WhyText(why, file, line.isPresent())
+          new WhyText(why, file, line.isPresent(), commands)
               .lines().stream().map(Printable::oneLine).collect(Collectors.joining("\n", "", "\n"));
       out.write(text.getBytes(StandardCharsets.UTF_8));
     }

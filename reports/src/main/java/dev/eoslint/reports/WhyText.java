@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * @param oneLine whether the question was about a line, and not all of {@code file}
  */
-record WhyText(Why why, String file, boolean oneLine) {
+record WhyText(Why why, String file, boolean oneLine, Commands commands) {
 
   private static final int MOST_ENTRY_POINTS = 10;
 
@@ -70,7 +70,7 @@ record WhyText(Why why, String file, boolean oneLine) {
         lines.add(label + step);
         label = " ".repeat(label.length());
       }
-      lines.addAll(labeled("fix", finding.fix()));
+      lines.addAll(labeled("fix", commands.inFix(finding.fix())));
       finding.fixDetails().snippet().map(FixCode::indented).ifPresent(lines::addAll);
       finding.path().forEach(it -> lines.add("  call: " + place(it.site()) + ": " + it.label()));
       finding.related().forEach(it -> lines.add("  see: " + place(it.site()) + ": " + it.label()));
@@ -100,7 +100,7 @@ record WhyText(Why why, String file, boolean oneLine) {
                   .flatMap(grounds ->
                       labeled("grounds", grounds.word() + ". Assumption: " + grounds.assumption())
                           .stream()),
-              labeled("fix", item.step()).stream())
+              labeled("fix", commands.inFix(item.step())).stream())
           .forEach(line -> lines.add("  " + line));
       item.fixDetails()
           .snippet()

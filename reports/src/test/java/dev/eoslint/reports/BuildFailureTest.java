@@ -32,24 +32,12 @@ final class BuildFailureTest {
 
     assertThat(message().lines())
         .containsExactly(
-            "eoslint found 1 error, 2 warnings, 1 info, and 'failOn' is 'warning':",
-            "  B.java:1: error: Something is wrong here. It should be right. (a-rule)",
-            "  A.java:1: warning: Something is wrong here. It should be right. (a-rule)",
-            "  application.yml:1: warning: Something is wrong here. It should be right. (a-rule)",
-            "The report 'eoslint.sarif' has the details.",
+            "eoslint found 1 error, 2 warnings, 1 info, and 'failOn' is 'warning'.",
+            "The findings are listed above, and in the report 'eoslint.sarif'.",
             "To see why a line is reported: mvn eoslint:why -Deoslint.at=B.java:1",
             "To accept a finding, add a comment, as above line 1 of B.java: // eoslint:ignore[a-rule] REASON",
             "  or above line 1 of application.yml: # eoslint:ignore[a-rule] REASON",
             "To accept all current findings, and fail only on new ones: mvn eoslint:baseline");
-  }
-
-  @Test
-  void namesTenCausesAndCountsTheRest() {
-    for (char name = 'A'; name <= 'L'; name++) {
-      add(name + ".java", "class " + name + " {}", Severity.WARNING);
-    }
-
-    assertThat(message()).contains("J.java:1: warning", "and 2 more").doesNotContain("K.java");
   }
 
   @Test
@@ -68,7 +56,7 @@ final class BuildFailureTest {
     result.notice(Notice.Level.INCOMPLETE, Site.startOf("B.java"), "It cannot be parsed.");
 
     assertThat(message())
-        .startsWith("The analysis is incomplete")
+        .startsWith("Part of the project was not checked")
         .containsSubsequence("B.java:1: It cannot be parsed.", "'failOnIncomplete'");
   }
 

@@ -57,9 +57,8 @@ final class ConsoleReportTest {
             """
             pom.xml:1:1: note: The Kafka version is not known.
             src/main/java/com/acme/orders/Broken.java:1:1: incomplete: The file cannot be parsed.
-            Analyzed 42 files (3 in depth).
-            1 error, 1 warning, 1 suppressed. The analysis is\
-             incomplete. To learn more: eoslint explain\
+            Analyzed 42 files.
+            1 error, 1 warning, 1 suppressed. Part of the project was not checked. To learn more: eoslint explain\
              pipeline-reads-uncommitted
             """);
   }
@@ -119,7 +118,7 @@ final class ConsoleReportTest {
     try {
       assertThat(written(ConsoleStyle.PLAIN, OrderRelaySample.in(root)))
           .isEqualTo(Written.resource("order-relay.plain.txt"));
-      assertThat(diagnostics.toString(UTF_8)).contains("Analyzed 42 files (3 in depth)");
+      assertThat(diagnostics.toString(UTF_8)).contains("Analyzed 42 files");
     } finally {
       Locale.setDefault(before);
     }

@@ -96,7 +96,7 @@ final class CounterexampleReportsTest {
     assertThat(written(ReportFormat.JSON, twice)).contains("the process stops");
     assertThat(
             Written.text(
-                new WhyReport(BILLING, OptionalInt.of(4), false, "1"),
+                new WhyReport(BILLING, OptionalInt.of(4), false, "1", Commands.COMMAND_LINE),
                 ChargeSample.in(root, twice)))
         .contains("3. the process stops");
   }

@@ -42,7 +42,7 @@ final class CoverageReportsTest {
   }
 
   @Test
-  void consoleShowsThreeGapsOfDifferentCausesAndCountsAll() throws IOException {
+  void consoleShowsThreeGapsOfDifferentCausesAndCountsTheRest() throws IOException {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     new ConsoleReport(ConsoleStyle.PLAIN, root, err, Optional.empty())
@@ -54,13 +54,13 @@ final class CoverageReportsTest {
             A.java:1:1: gap: Call 0 is unknown. Fix: Declare it. [unseen-code]
             B.java:1:1: gap: Open. Fix: Remedy 0. [undecided]
             B.java:1:1: gap: Open. Fix: Remedy 1. [undecided]
-            Not checked: 10 coverage gaps (unseen code: 5, undecided: 5). Those above matter most. To list all, run with --show-gaps.
+            Also not checked: unseen code (4), undecided (3). To list all, run with --show-gaps.
             """);
     assertThat(new MavenConsoleLines(manyGaps()).advisoryGaps())
         .hasSize(4)
         .last()
         .asString()
-        .startsWith("The gaps above matter most.");
+        .startsWith("Also not checked: unseen code (4), undecided (3). ");
   }
 
   @Test
@@ -206,7 +206,7 @@ final class CoverageReportsTest {
 
   @Test
   void markdownCountsGapsAndGivesEachRemedyOnce() throws IOException {
-    assertThat(text(new MarkdownReport()))
+    assertThat(text(new MarkdownReport(Commands.COMMAND_LINE)))
         .contains("### Not checked (10)", "2 more")
         .containsOnlyOnce("Declare it.");
   }

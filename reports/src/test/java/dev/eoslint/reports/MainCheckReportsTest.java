@@ -63,9 +63,8 @@ final class MainCheckReportsTest {
     assertThat(console(result(ITEMS, 3, 4)).lines().toList())
         .startsWith(
             "A.java:3:1: not checked: Unknown. Fix: Name the file. [auto-commit, isolation-level]",
-            "A.java:1:1: set aside: The bean is off. [effects]",
+            "A.java:1:1: not applicable: The bean is off. [effects]",
             "A.java:4:1: gap: Unseen. Fix: Describe it. [unseen-code]",
-            "Not checked: 2 coverage gaps (unseen code: 2).",
             COUNTS);
   }
 
@@ -100,7 +99,7 @@ final class MainCheckReportsTest {
         .endsWith(
             "A.java:[3,1] not checked (auto-commit, isolation-level): Unknown. Fix: Name the file.");
     assertThat(maven.advisoryGaps()).isEmpty();
-    assertThat(text(new MarkdownReport(), result))
+    assertThat(text(new MarkdownReport(Commands.COMMAND_LINE), result))
         .containsSubsequence(COUNTS, "Name the file.", "The bean is off.")
         .doesNotContain("Unseen");
   }
@@ -125,7 +124,10 @@ final class MainCheckReportsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void whyGivesTheRowsOfItsLine(boolean json) throws IOException {
-    assertThat(text(new WhyReport("A.java", OptionalInt.of(2), json, "1"), result(ITEMS)))
+    assertThat(
+            text(
+                new WhyReport("A.java", OptionalInt.of(2), json, "1", Commands.COMMAND_LINE),
+                result(ITEMS)))
         .contains(
             "transactional-id",
             "passed",
@@ -212,7 +214,8 @@ final class MainCheckReportsTest {
         .contains("A.java:[9,1]")
         .endsWith(
             "'Platform' was not read. This affects line 1, line 2, line 3, line 4 and 2 more. Fix: Add its jar.\n    accept();");
-    assertThat(text(new MarkdownReport(), result)).containsOnlyOnce("accept();");
+    assertThat(text(new MarkdownReport(Commands.COMMAND_LINE), result))
+        .containsOnlyOnce("accept();");
     assertThat(console(result).lines()).filteredOn(line -> line.contains("Unknown.")).hasSize(6);
     assertThat(json.at("/mainChecks/5/cause/location/startLine").asInt()).isEqualTo(9);
     assertThat(Written.schemaErrors("eoslint-report-1.schema.json", json)).isEmpty();
@@ -236,6 +239,11 @@ final class MainCheckReportsTest {
     assertThat(new MavenConsoleLines(result).gapsToWarnOf())
         .map(CoverageGap::site)
         .containsExactly(line(1), line(3));
+    assertThat(new MavenConsoleLines(result).mainCheckItems())
+        .singleElement()
+        .asString()
+        .contains("A.java:[2,1] not checked (effects)");
+    assertThat(new MavenConsoleLines(result).advisoryGaps()).isEmpty();
   }
 
   private static Site line(int line) {

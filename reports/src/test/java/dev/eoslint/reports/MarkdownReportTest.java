@@ -23,7 +23,8 @@ final class MarkdownReportTest {
     Parser parser = Parser.builder().extensions(List.of(AutolinkExtension.create())).build();
     return HtmlRenderer.builder()
         .build()
-        .render(parser.parse(Written.text(new MarkdownReport(), result.build())));
+        .render(
+            parser.parse(Written.text(new MarkdownReport(Commands.COMMAND_LINE), result.build())));
   }
 
   @ParameterizedTest
@@ -93,7 +94,7 @@ final class MarkdownReportTest {
     for (int index = 0; index < 100; index++) {
       result.finding(finding("a-rule", Site.startOf("A" + index + ".java"), "a".repeat(1000)));
     }
-    String page = Written.text(new MarkdownReport(), result.build());
+    String page = Written.text(new MarkdownReport(Commands.COMMAND_LINE), result.build());
     long shown = page.lines().filter(line -> line.startsWith("- ")).count();
 
     assertThat(shown).isPositive();

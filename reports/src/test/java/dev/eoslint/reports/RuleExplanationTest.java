@@ -11,7 +11,7 @@ final class RuleExplanationTest {
   void showsThePageTheFactsAndHowToSilenceTheRule() {
     RuleDescription rule = OrderRelaySample.readsUncommitted();
 
-    assertThat(new RuleExplanation(rule, true).text())
+    assertThat(new RuleExplanation(rule, true, Commands.COMMAND_LINE).text())
         .isEqualTo(
             PlainPage.of(rule.page().text())
                 + """
@@ -40,7 +40,7 @@ final class RuleExplanationTest {
   void saysWhenAFindingHasAnotherSeverity() {
     RuleDescription rule = VaryingRule.description();
 
-    assertThat(new RuleExplanation(rule, true).text())
+    assertThat(new RuleExplanation(rule, true, Commands.COMMAND_LINE).text())
         .contains(
             """
             severity    warning
@@ -52,7 +52,8 @@ final class RuleExplanationTest {
 
   @Test
   void saysWhenTheRuleIsOff() {
-    assertThat(new RuleExplanation(ResultBuilder.rule("a-rule"), false).text())
+    assertThat(
+            new RuleExplanation(ResultBuilder.rule("a-rule"), false, Commands.COMMAND_LINE).text())
         .contains("default     off\n");
   }
 }

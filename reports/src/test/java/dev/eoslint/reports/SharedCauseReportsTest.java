@@ -121,21 +121,14 @@ final class SharedCauseReportsTest {
   }
 
   @Test
-  void terminalAndBuildEndWithTheCausesWorstFirst() {
+  void terminalAndBuildEndWithCountsAndRepeatNoFinding() {
     addWrites(Severity.WARNING);
     add(8, "b-rule", Severity.ERROR, "Send a key.", "key();");
 
-    assertThat(frames()).doesNotContain("To fix:");
-    assertThat(closing.toString(UTF_8))
-        .startsWith(
-            """
-            To fix:
-              - Ferry.java:8: It is not idempotent.
-              - Ferry.java:1: The listener has no duplicate check. (6 places)
-            """);
-    assertThat(failure())
-        .containsSubsequence("Ferry.java:8: error", "no duplicate check. (a-rule, 6 places)")
-        .doesNotContain("write();");
+    assertThat(frames()).containsOnlyOnce("The listener has no duplicate check.");
+    assertThat(closing.toString(UTF_8) + failure())
+        .contains("1 error, 1 warning", "-Deoslint.at=Ferry.java:8")
+        .doesNotContain("not idempotent", "no duplicate check", "write();");
   }
 
   @Test
@@ -171,26 +164,11 @@ final class SharedCauseReportsTest {
   void whyShowsTheCode() {
     addWrites(Severity.WARNING);
 
-    assertThat(Written.text(new WhyReport(FILE, OptionalInt.of(7), false, "1"), result.build()))
+    assertThat(
+            Written.text(
+                new WhyReport(FILE, OptionalInt.of(7), false, "1", Commands.COMMAND_LINE),
+                result.build()))
         .contains(CODE.indent(4));
-  }
-
-  @Test
-  void causesInFilesOfOneNameHaveTheirPaths() {
-    for (String module : List.of("north", "south")) {
-      result.finding(
-          new Finding(
-              "a-rule",
-              Severity.WARNING,
-              Confidence.HIGH,
-              "It is wrong.",
-              Site.startOf(module + "/Relay.java"),
-              List.of(),
-              List.of()));
-    }
-
-    assertThat(frames()).contains("It is wrong.");
-    assertThat(closing.toString(UTF_8)).contains("- north/Relay.java:1:", "- south/Relay.java:1:");
   }
 
   private void addWrites(Severity severity) {

@@ -26,7 +26,7 @@ final class SummaryLineTest {
   @Test
   void saysThatNoClientWasRecognized() {
     assertThat(summary(new ResultBuilder(root).build()))
-        .isEqualTo("Analyzed 42 files (3 in depth). Recognized no Kafka clients.\nNo findings.");
+        .isEqualTo("Analyzed 42 files. Recognized no Kafka clients.\nNo findings.");
   }
 
   @Test
@@ -46,8 +46,7 @@ final class SummaryLineTest {
 
     assertThat(summary(result))
         .isEqualTo(
-            "Analyzed 1 file (0 in depth).\nNothing here uses Kafka, so there was nothing to"
-                + " check.");
+            "Analyzed 1 file.\nNothing here uses Kafka, so there was nothing to" + " check.");
   }
 
   @Test
@@ -62,7 +61,7 @@ final class SummaryLineTest {
 
     assertThat(summary(result))
         .isEqualTo(
-            "Analyzed 42 files (3 in depth).\n2 errors, 1 warning, 1 info. To learn more: eoslint"
+            "Analyzed 42 files.\n2 errors, 1 warning, 1 info. To learn more: eoslint"
                 + " explain b-rule");
   }
 
@@ -74,7 +73,7 @@ final class SummaryLineTest {
                 new ResultBuilder(root).build(),
                 Optional.of(Duration.ofMillis(milliseconds)),
                 Commands.COMMAND_LINE))
-        .startsWith("Analyzed 42 files (3 in depth) in " + seconds + " s.");
+        .startsWith("Analyzed 42 files in " + seconds + " s.");
   }
 
   private static String summary(LintResult result) {

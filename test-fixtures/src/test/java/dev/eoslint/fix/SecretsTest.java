@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.guarantee.GuaranteeMap;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.fixtures.CompleteLinter;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.MapFormat;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportOptions;
@@ -167,7 +168,7 @@ final class SecretsTest {
 
   private String everything() throws Exception {
     LintResult result = LINTER.lint(root);
-    ReportOptions options = new ReportOptions("1", root, true);
+    ReportOptions options = new ReportOptions("1", root, true, Commands.COMMAND_LINE);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (ReportFormat format : ReportFormat.values()) {
       format.report(options).write(result, out);

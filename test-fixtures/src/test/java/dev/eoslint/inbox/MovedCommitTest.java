@@ -132,6 +132,18 @@ final class MovedCommitTest {
         .allSatisfy(finding -> assertThat(finding.fixDetails().snippet()).isEmpty());
   }
 
+  @Test
+  void goalGivesThePlaceOfACallWithoutAClass() throws Exception {
+    String method = "public void charge(Order order) { ADD jdbc.unknown().or(order); }";
+    String known =
+        "public void charge(Order order) { ADD rest.put(\"https://pay.example/\", order); }";
+
+    assertThat(writesOf(method).get(0).fix())
+        .containsPattern("Keep 'or' \\(\\w+\\.java:\\d+\\) out of that transaction")
+        .hasSizeLessThanOrEqualTo(240);
+    assertThat(writesOf(known).get(0).fix()).contains("Keep 'RestTemplate.put' out of");
+  }
+
   @ParameterizedTest
   @MethodSource("unchangedWork")
   void givesCodeFor(String method) throws Exception {

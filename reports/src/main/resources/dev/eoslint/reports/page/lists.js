@@ -149,7 +149,7 @@ function notCheckedView(open) {
   return html(
     'div',
     { class: 'reading' },
-    data.gapSummary !== '' && html('p', {}, `This run has ${data.gapSummary}. One place can have several.`),
+    data.gapSummary !== '' && html('p', {}, `By cause: ${data.gapSummary}. One place can have several.`),
     causes.size === 0 &&
       data.gapSummary === '' &&
       html('p', {}, 'eoslint knows of no code or setting that it could not check.'),

@@ -91,7 +91,8 @@ record DefaultAcks(ConfiguredClient producer, FrameworkDefault acks) {
   }
 
   private String message(String rest) {
-    return "acks defaults to 1%s%s.".formatted(Profiles.inProfile(producer.config()), rest);
+    return "acks defaults to 1%s%s."
+        .formatted(Profiles.inProfile(producer.client(), producer.config(), Keys.ACKS), rest);
   }
 
   private Problem conflict(Site site, String message) {

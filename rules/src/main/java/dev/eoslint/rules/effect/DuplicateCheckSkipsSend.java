@@ -37,7 +37,7 @@ import java.util.stream.Stream;
     title = "Duplicate check skips a Kafka send",
     since = "0.1.0",
     severity = Severity.WARNING,
-    infoIf = "the loss depends on code or a condition that eoslint could not decide",
+    infoIf = "the loss depends on code or a condition that was not checked",
     confidence = Confidence.HIGH,
     showsFailure = true,
     evidence = {EvidenceClass.CONDITION, EvidenceClass.UNCONFIRMED},

@@ -19,7 +19,7 @@ import java.util.List;
     title = "Duplicate check skips an unprocessed record",
     since = "0.1.0",
     severity = Severity.WARNING,
-    infoIf = "the loss depends on code or a condition that eoslint could not decide",
+    infoIf = "the loss depends on code or a condition that was not checked",
     confidence = Confidence.MEDIUM,
     showsFailure = true,
     evidence = {EvidenceClass.CONDITION, EvidenceClass.UNCONFIRMED},

@@ -28,7 +28,7 @@ import java.util.List;
     since = "0.1.0",
     severity = Severity.WARNING,
     errorIf = "a constant above 1 is added to the record's offset",
-    infoIf = "the loss depends on code or a condition that eoslint could not decide",
+    infoIf = "the loss depends on code or a condition that was not checked",
     confidence = Confidence.HIGH,
     showsFailure = true,
     evidence = {EvidenceClass.CONDITION, EvidenceClass.UNCONFIRMED},

@@ -86,7 +86,7 @@ record Isolation(
         Problem.at(
                 site,
                 "%s reads aborted records: isolation.level %s read_uncommitted%s."
-                    .formatted(reader, verb, Profiles.inProfile(level.config())))
+                    .formatted(reader, verb, inProfile()))
             .withWhy(unread.map(IgnoredSetting::reason).orElse(consequence) + level.assumption())
             .withFix(
                 SettingFix.set(
@@ -100,6 +100,10 @@ record Isolation(
                 .or(() -> variable().map(origin -> problem.withRelated(origin, "sets the value")))
                 .orElse(problem))
         .withRelated(consumer.creation(), "the consumer");
+  }
+
+  private String inProfile() {
+    return Profiles.inProfile(level.owner(), level.config(), Keys.ISOLATION_LEVEL);
   }
 
   /** Returns where another file, such as a .env file, sets the variable of a placeholder. */
@@ -118,8 +122,7 @@ record Isolation(
     return Problem.at(
             site,
             "%s may read aborted records: isolation.level %s read_uncommitted%s."
-                .formatted(
-                    reader, explicit() ? "is" : "defaults to", Profiles.inProfile(level.config())))
+                .formatted(reader, explicit() ? "is" : "defaults to", inProfile()))
         .withWhy(reason)
         .withFix(
             SettingFix.set(level.owner(), level.config(), Keys.ISOLATION_LEVEL, "read_committed")

@@ -175,7 +175,12 @@ public final class PipelineSpansClusters implements Rule {
                 "Exactly-once application reads from '%s'%s but writes to '%s'."
                     .formatted(
                         display(pair.consumer()),
-                        Profiles.inProfile(config),
+                        Profiles.inProfile(
+                            streams,
+                            config,
+                            pair.consumer().key(),
+                            pair.producer().key(),
+                            Keys.PROCESSING_GUARANTEE),
                         display(pair.producer())))
             .withWhy(WHY)
             .withFix(

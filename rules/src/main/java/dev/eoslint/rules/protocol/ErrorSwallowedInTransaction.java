@@ -35,7 +35,7 @@ import java.util.function.Predicate;
     title = "Transaction commits after a swallowed error",
     since = "0.1.0",
     severity = Severity.WARNING,
-    infoIf = "the loss depends on code or a condition that eoslint could not decide",
+    infoIf = "the loss depends on code or a condition that was not checked",
     evidence = {EvidenceClass.UNCONFIRMED, EvidenceClass.UNPROVEN},
     confidence = Confidence.HIGH,
     showsFailure = true,

@@ -136,7 +136,7 @@ public record AutoCommit(Consumer consumer, ClientConfig config, Optional<Settin
                         ? " is true"
                         : " defaults to true"))
             .orElse("enable.auto.commit defaults to true")
-        + Profiles.inProfile(config);
+        + Profiles.inProfile(consumer, config, Keys.AUTO_COMMIT);
   }
 
   /** Returns the fix that turns auto-commit off. */

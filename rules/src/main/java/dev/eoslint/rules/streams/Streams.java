@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.model.Setting;
 import dev.eoslint.analyzer.model.StreamsApplication;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.rules.setting.ExactlyOnce;
+import dev.eoslint.rules.setting.Keys;
 import dev.eoslint.rules.setting.ProcessingGuarantee;
 import dev.eoslint.rules.setting.Profiles;
 import dev.eoslint.rules.setting.SettingFix;
@@ -74,14 +75,14 @@ final class Streams {
       return explained.withRelated(application.creation(), "the Kafka Streams application");
     }
 
-    /** Returns {@code " in profile 'x'"}, or nothing for the base configuration. */
-    String inProfile() {
-      return Profiles.inProfile(config);
+    /** Returns {@code " in profile 'x'"}, if a profile changes {@code key} or the guarantee. */
+    String inProfile(String key) {
+      return Profiles.inProfile(application, config, key, Keys.PROCESSING_GUARANTEE);
     }
 
     /** Returns {@code "producer.acks is 1 in profile 'x'"}. */
     String phrase(Setting setting) {
-      return Stated.nameOf(setting) + " is " + text(setting) + inProfile();
+      return Stated.nameOf(setting) + " is " + text(setting) + inProfile(setting.key());
     }
 
     SettingFix set(String key, Object value) {

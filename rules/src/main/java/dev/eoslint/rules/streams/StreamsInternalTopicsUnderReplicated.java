@@ -84,7 +84,9 @@ public final class StreamsInternalTopicsUnderReplicated implements Rule {
                 Problem.at(
                         configured.config().siteOfMissing(configured.application().creation()),
                         "replication.factor is not set%s and defaults to 1 in Kafka Streams %s."
-                            .formatted(configured.inProfile(), configured.version()))
+                            .formatted(
+                                configured.inProfile(Keys.REPLICATION_FACTOR),
+                                configured.version()))
                     .withWhy(WHY)
                     .withFix(fix(configured))))
         : Optional.empty();

@@ -50,7 +50,7 @@ public final class StreamsRecordsDroppedOnError implements Rule {
         Problem.at(
                 handler.setting().site(),
                 "Exception handler %s drops records that fail%s."
-                    .formatted(handler.name(), configured.inProfile()))
+                    .formatted(handler.name(), configured.inProfile(handler.setting().key())))
             .withWhy("Their offsets are still committed, so the records are lost.")
             .withFix(remedy(handler) + ".");
     if (handler.code().isPresent()) {

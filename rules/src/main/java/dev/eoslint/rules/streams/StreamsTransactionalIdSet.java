@@ -56,7 +56,8 @@ public final class StreamsTransactionalIdSet implements Rule {
               .explained(
                   Problem.at(
                           id.site(),
-                          "%s has no effect%s.".formatted(id.spelling(), configured.inProfile()))
+                          "%s has no effect%s."
+                              .formatted(id.spelling(), configured.inProfile(id.key())))
                       .withWhy(
                           "With exactly-once, Kafka Streams derives its transactional ids from"
                               + " application.id.")
@@ -68,7 +69,7 @@ public final class StreamsTransactionalIdSet implements Rule {
               Problem.at(
                       id.site(),
                       "%s is set on an at-least-once application%s."
-                          .formatted(id.spelling(), configured.inProfile()))
+                          .formatted(id.spelling(), configured.inProfile(id.key())))
                   .withWhy(
                       "Kafka Streams never initializes transactions in this mode, so the first send"
                           + " throws IllegalStateException.")

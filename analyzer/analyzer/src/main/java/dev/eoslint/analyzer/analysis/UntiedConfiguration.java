@@ -242,7 +242,7 @@ final class UntiedConfiguration {
             new CoverageGap(
                 site,
                 CoverageGap.Kind.UNKNOWN_SETTING,
-                "The Kafka settings in this file were not checked: no client is seen to get them.",
+                "The Kafka settings in this file were not checked: eoslint could not tell which client uses them.",
                 first.step()));
   }
 

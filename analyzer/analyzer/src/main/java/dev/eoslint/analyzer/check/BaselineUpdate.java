@@ -57,11 +57,11 @@ public record BaselineUpdate(
   private String shortfall() {
     int gaps = result.coverage().gaps().size();
     if (!RunScope.isComplete(result)) {
-      return " The analysis is incomplete, so all old entries were kept. The findings of the unread code were not added.";
+      return " Part of the project was not checked, so all old entries were kept. The findings of that part were not added.";
     }
     return gaps == 0
         ? ""
-        : " The analysis has %s %s, which a check lists. The baseline lacks any finding that %s."
-            .formatted(gaps, gaps == 1 ? "gap" : "gaps", gaps == 1 ? "it hides" : "they hide");
+        : " %s %s not checked, so the baseline lacks any finding there. A check lists %s."
+            .formatted(gaps, gaps == 1 ? "place was" : "places were", gaps == 1 ? "it" : "them");
   }
 }

@@ -145,7 +145,7 @@ public final class UnsupportedCode {
           onePerFile.get(0),
           kind,
           "%s is not supported, so its use of Kafka in %s was not checked.".formatted(name, extent),
-          "Review the delivery guarantees of this code yourself; exclude it to accept the gap.");
+          "Review the delivery guarantees of this code yourself; then exclude it.");
     }
   }
 }

@@ -59,7 +59,7 @@ final class BuiltInGroups {
           new Topic("flink", "Flink", inPackage(RULES + "checkpoint")),
           new Topic("kafka-connect", "Kafka Connect", inPackage(RULES + "connect")),
           new Topic("brokers", "Brokers and topics", inPackage(RULES + "broker")),
-          new Topic("coverage", "Coverage", named("not-checked")),
+          new Topic("coverage", "What was not checked", named("not-checked")),
           new Topic("promises", "Promises", named("unmatched-guarantee", "unmet-guarantee")),
           new Topic(
               "suppressions",

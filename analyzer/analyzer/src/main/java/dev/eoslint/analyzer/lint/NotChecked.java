@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Reports the places that a main check could not decide. */
 @RuleInfo(
     name = MainCheckAccount.RULE,
-    title = "Place that a main check could not decide",
+    title = "Place that was not checked",
     since = "0.1.0",
     severity = Severity.WARNING,
     errorIf = "failOnUnchecked is true",

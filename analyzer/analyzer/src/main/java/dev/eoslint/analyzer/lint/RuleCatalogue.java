@@ -107,7 +107,7 @@ public final class RuleCatalogue {
   public String unknown(String name) {
     if (Stream.of(CoverageGap.Kind.values())
         .anyMatch(kind -> kind.name().equalsIgnoreCase(name.replace('-', '_')))) {
-      return "There is no rule '%s'. It is a kind of coverage gap, which tells what was not checked and needs no suppression."
+      return "There is no rule '%s'. It says why a place was not checked, and needs no suppression."
           .formatted(name);
     }
     List<String> known = new ArrayList<>(names());

@@ -15,7 +15,8 @@ enum SettingKey {
   EFFECTS("effects", "Classes whose calls have effects outside Kafka."),
   EXCLUDE("exclude", "Patterns of paths that are not read."),
   FAIL_ON("failOn", "The lowest severity that fails the run."),
-  FAIL_ON_GAPS("failOnGaps", "Whether a coverage gap that is not advisory fails the run."),
+  FAIL_ON_GAPS(
+      "failOnGaps", "Whether the run fails if a whole file or Kafka client was not checked."),
   FAIL_ON_INCOMPLETE(
       "failOnIncomplete",
       "Whether a file that could not be analyzed fails the run. By default it does, unless a comment accepts it."),
@@ -24,7 +25,7 @@ enum SettingKey {
       "Whether a baseline that needs pruning fails the run. By default, only the entry of a fixed mistake does."),
   FAIL_ON_UNCHECKED(
       "failOnUnchecked",
-      "Whether all that a main check could not decide is an error. By default it is a warning, unless the code visibly applies the cure."),
+      "Whether each place of a main check that was not checked is an error. By default it is a warning, unless the code visibly applies the cure."),
   GUARANTEES("guarantees", "The guarantees that pipelines must keep, by id or name."),
   INCLUDE_TESTS("includeTests", "Whether test sources are analyzed."),
   INSTANCES("instances", "How many instances run at once: one number, or one per folder."),

@@ -79,7 +79,9 @@ final class FlowJudge {
     }
     return fact == Failure.SET_ASIDE
         ? shown.and(
-            Grounds.assumed(claim.site(), "A record that is set aside is kept and dealt with."))
+            Grounds.assumed(
+                claim.site(),
+                "A failed record that goes elsewhere, as to a dead-letter topic, is kept and dealt with."))
         : shown;
   }
 

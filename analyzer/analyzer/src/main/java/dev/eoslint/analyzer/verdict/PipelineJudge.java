@@ -171,7 +171,7 @@ final class PipelineJudge {
                 Grounds.GapKind.NOT_SEARCHED,
                 Grounds.Doubt.LOSS_AND_DUPLICATE,
                 pipeline.first().entry(),
-                "This pipeline was not searched, since it cannot have a finding that the run asks for.",
+                "This pipeline was not checked, since it cannot have a finding that the run asks for.",
                 "Run without a minimum severity and without a selection of rules.")
             .and(new Grounds(List.of(), List.of(), List.of(), unread)));
   }

@@ -211,7 +211,7 @@ final class SettingsFileTest {
   void tellsAKindOfGapFromARule() {
     assertComplaint(
         "rules:\n  unseen-code: off\n",
-        "eoslint.yml:2:3: There is no rule 'unseen-code'. It is a kind of coverage gap, which tells what was not checked and needs no suppression.");
+        "eoslint.yml:2:3: There is no rule 'unseen-code'. It says why a place was not checked, and needs no suppression.");
   }
 
   @Test

@@ -87,7 +87,7 @@ public record RuleDescription(
     return lowering.isEmpty()
         ? info.infoIf()
         : (info.infoIf().isEmpty() ? "" : info.infoIf() + "; also if ")
-            + "the run is not strict and the finding is of a kind that often needs no fix (%s)"
+            + "the run is not strict and the finding is of a less certain kind (%s)"
                 .formatted(lowering);
   }
 

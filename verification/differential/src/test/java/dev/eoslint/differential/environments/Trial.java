@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.ProjectFolders;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.WhyReport;
 import dev.eoslint.rules.BuiltInRules;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +60,8 @@ record Trial(Map<String, String> rendered, List<Truth> truths, JsonNode why) {
       throw new IllegalStateException("The analysis failed: " + result.failures());
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    new WhyReport(Application.LISTENER, OptionalInt.empty(), true, "test").write(result, out);
+    new WhyReport(Application.LISTENER, OptionalInt.empty(), true, "test", Commands.COMMAND_LINE)
+        .write(result, out);
     return new ObjectMapper().readTree(out.toByteArray());
   }
 

@@ -60,7 +60,7 @@ record CallItems(MainFindings findings, Objections objections) {
           Items.EFFECTS.notApplicable(
               site,
               passed(effect, site).orElseThrow().reason()
-                  + " Its gap is about a loss, which no main check covers."));
+                  + " Whether it can be lost was not checked, and no main check covers that."));
     }
     return Stream.of(
         passed(effect, site)

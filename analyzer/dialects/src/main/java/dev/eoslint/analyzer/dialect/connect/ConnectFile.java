@@ -227,7 +227,7 @@ final class ConnectFile {
         type.keySite(),
         CoverageGap.Kind.UNSUPPORTED_FRAMEWORK,
         "This connector is run or deployed by something other than Kafka Connect's own files or Strimzi, so it was not checked.",
-        "Review its delivery guarantees yourself; exclude the file to accept the gap.");
+        "Review its delivery guarantees yourself; then exclude the file.");
   }
 
   private Connector connector(

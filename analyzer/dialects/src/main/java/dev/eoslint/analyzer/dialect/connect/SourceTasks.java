@@ -65,8 +65,8 @@ final class SourceTasks {
                 .formatted(name);
     String remedy =
         acknowledges
-            ? "Review that it releases data only for the records that commitRecord() was given; exclude the file to accept the gap."
-            : "Review that each record has an offset, and that the task starts at the one in offsetStorageReader(); exclude the file to accept the gap.";
+            ? "Review that it releases data only for the records that commitRecord() was given; then exclude the file."
+            : "Review that each record has an offset, and that the task starts at the one in offsetStorageReader(); then exclude the file.";
     facts.addGap(
         new CoverageGap(task.entry(), CoverageGap.Kind.UNSUPPORTED_FRAMEWORK, reason, remedy));
     FlowFact flow = facts.flows().add(task.entry(), task.origin());

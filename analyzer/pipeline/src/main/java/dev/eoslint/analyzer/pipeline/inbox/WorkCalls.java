@@ -153,10 +153,12 @@ record WorkCalls(Work work) {
     return prefixes.stream().anyMatch(type::startsWith);
   }
 
+  /** Returns the obstacle of a call. Its step adds the place only where no class identifies it. */
   private static InboxObstacle beforeCommit(String name, Site site) {
+    String place = name.contains(".") ? "" : " (" + site.briefly() + ")";
     return new InboxObstacle(
         "In the transaction of the inbox, '%s' (%s) runs before the writes have committed."
             .formatted(name, site.briefly()),
-        "Keep '%s' out of that transaction, and give later writes their own.".formatted(name));
+        "Keep '%s'%s out of that transaction; later writes need their own.".formatted(name, place));
   }
 }
