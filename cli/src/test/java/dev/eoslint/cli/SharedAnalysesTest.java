@@ -109,6 +109,36 @@ final class SharedAnalysesTest {
   }
 
   @Test
+  void springVariableThatKafkaDoesNotUseCostsNoAnalysis() throws IOException {
+    region(10, "SPRING_MAIL_HOST: a");
+    int once = analyses();
+    region(11, "SPRING_MAIL_HOST: b");
+
+    assertThat(analyses()).isEqualTo(once);
+  }
+
+  @Test
+  void profileThatEachEnvironmentRepeatsCostsNoAnalysis() throws IOException {
+    region(10, "SPRING_PROFILES_ACTIVE: cloud");
+    int once = analyses();
+    region(11, "SPRING_PROFILES_ACTIVE: cloud");
+    assertThat(analyses()).isEqualTo(once);
+
+    region(12, "SPRING_PROFILES_ACTIVE: edge");
+    assertThat(analyses()).isGreaterThan(once);
+  }
+
+  @Test
+  void repeatedProfileGetsAnAnalysisIfAPlaceholderReadsIt() throws IOException {
+    rentals.addPackaged("spring.kafka.consumer.client-id=${spring.profiles.active}");
+    region(10, "SPRING_PROFILES_ACTIVE: cloud");
+    int once = analyses();
+    region(11, "SPRING_PROFILES_ACTIVE: cloud");
+
+    assertThat(analyses()).isGreaterThan(once);
+  }
+
+  @Test
   void variableThatAnotherRefersToIsRead() throws IOException {
     rentals.write("chart/values.yaml", "env: {VARIABLE: '${AUTO}'}");
     region(10, "AUTO: 'false'");

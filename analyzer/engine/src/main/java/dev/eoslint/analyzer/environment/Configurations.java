@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.config.ConfigDocument;
 import dev.eoslint.analyzer.config.ConfigEntry;
 import dev.eoslint.analyzer.config.ConfigFile;
 import dev.eoslint.analyzer.config.ConfigurationFiles;
+import dev.eoslint.analyzer.config.VariableReads;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.config.spring.AddedProfiles;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -135,16 +137,10 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         Stream.concat(files.stream(), envFiles())
             .flatMap(file -> reader.read(file).stream())
             .toList();
-    SpringEnvironment environment =
-        deployments.read(
-            unit.main(),
-            (given, reads) ->
-                SpringEnvironment.of(
-                    contents, attached(), new StartupProperties(project).over(given), reads));
     Optional<AddedProfiles> added = new ProfileCalls(project).added();
-    environment =
-        environment
-            .withActiveProfiles(added.isPresent() ? activeProfilesIn(environment) : activeProfiles)
+    SpringEnvironment environment =
+        environmentOf(contents, reads -> reads)
+            .withActiveProfiles(added.isPresent() ? activeProfilesIn(contents) : activeProfiles)
             .with(added.orElse(AddedProfiles.NONE))
             .withDefaults(propertySources.get().documents());
     if (library || hasUnreadFactories()) {
@@ -155,12 +151,22 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
         : environment;
   }
 
+  private SpringEnvironment environmentOf(
+      List<ConfigFile> files, UnaryOperator<VariableReads> view) {
+    return deployments.read(
+        unit.main(),
+        (given, reads) ->
+            SpringEnvironment.of(
+                files, attached(), new StartupProperties(project).over(given), view.apply(reads)));
+  }
+
   /** Returns the profiles of the deployment. Spring Cloud Kubernetes adds one of its own. */
-  private List<String> activeProfilesIn(SpringEnvironment environment) {
+  private List<String> activeProfilesIn(List<ConfigFile> files) {
     ProfileActivation activation = deployments.activation(unit.main());
     if (!activeProfiles.isEmpty() || activation == ProfileActivation.OPEN) {
       return activeProfiles;
     }
+    SpringEnvironment environment = environmentOf(files, VariableReads::forMeaning);
     List<String> profiles =
         new ArrayList<>(activation.profilesIn(environment.properties(Optional.empty())));
     if (!profiles.isEmpty()

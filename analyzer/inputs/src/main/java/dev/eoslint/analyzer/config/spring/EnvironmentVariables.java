@@ -102,7 +102,12 @@ final class EnvironmentVariables {
 
   /** Returns the variable that sets a property, in whatever way both are spelled. */
   Optional<Value> ofProperty(String name) {
-    return nameFor(name).map(byName::get);
+    return nameFor(name, reads).map(byName::get);
+  }
+
+  /** Returns the text of that variable, if it is known. */
+  Optional<String> textOf(String name) {
+    return nameFor(name, reads.forMeaning()).map(byName::get).flatMap(Value::text);
   }
 
   /**
@@ -135,15 +140,15 @@ final class EnvironmentVariables {
 
   /** Returns the name of the environment variable that sets a property. */
   Optional<String> variableOf(String property) {
-    return nameFor(property).filter(name -> !name.contains("."));
+    return nameFor(property, reads).filter(name -> !name.contains("."));
   }
 
   /**
    * Returns the name under which a property is set. Boot's {@code SystemEnvironmentPropertyMapper}
    * drops all dashes of a property or turns all into underscores, so it finds no mixture.
    */
-  private Optional<String> nameFor(String property) {
-    reads.addName(property);
+  private Optional<String> nameFor(String property, VariableReads noted) {
+    noted.addName(property);
     return Optional.ofNullable(names.get(Words.joined(property)))
         .filter(name ->
             !DASHED.matcher(property).matches()

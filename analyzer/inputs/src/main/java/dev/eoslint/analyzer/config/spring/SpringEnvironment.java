@@ -234,11 +234,7 @@ public final class SpringEnvironment {
   }
 
   private List<String> listedBy(String variable) {
-    return variables
-        .ofProperty(variable)
-        .flatMap(Value::text)
-        .map(SpringNames::itemsOf)
-        .orElse(List.of());
+    return variables.textOf(variable).map(SpringNames::itemsOf).orElse(List.of());
   }
 
   /** Returns the view without a profile, then the view of each of {@link #profiles()}. */

@@ -277,7 +277,7 @@ public final class BootSettings {
 
   private static String packagedFile(SpringProperties view) {
     List<String> folders = view.files().stream().map(Folders::parent).toList();
-    return view.under("spring").stream()
+    return view.writtenUnder("spring").stream()
         .map(property -> property.site().file())
         .filter(file -> Folders.name(file).startsWith("application"))
         .max(
