@@ -64,16 +64,20 @@ public final class TreeWalk {
 
   /**
    * As {@link #find}, but skips the statements of blocks that do not hold {@code site}. It enters
-   * each {@code if}, since one that stands for the case of a pattern switch has the later cases
-   * outside its own range.
+   * each {@code if} with an {@code else}, since one that stands for the case of a pattern switch
+   * has the later cases outside its own range.
    */
   public static <T> Stream<T> findNear(Site site, Class<T> form, Statement code) {
     return find(
         form,
         walk -> {
-          walk.enters = part -> part instanceof Statement.If || part.site().contains(site);
+          walk.enters = part -> part.site().contains(site) || hasElse(part);
           walk.visit(code);
         });
+  }
+
+  private static boolean hasElse(Statement code) {
+    return code instanceof Statement.If decision && decision.whenFalse().isPresent();
   }
 
   /** Visits all code of {@code type}, member types included. */

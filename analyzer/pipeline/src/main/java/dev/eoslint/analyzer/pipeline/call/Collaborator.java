@@ -76,15 +76,16 @@ record Collaborator(String name, Reach reach, Guesser guesser) {
   private static boolean isUsedAsData(Expression variable, UnfollowedCall call) {
     List<Expression> uses =
         Syntax.typed(variable, call.frame()).local().stream().flatMap(LocalSymbol::uses).toList();
-    return Syntax.methodAround(call.site(), call.frame()).stream()
-        .flatMap(method -> method.find(Expression.class))
-        .flatMap(code ->
-            code instanceof Expression.Call getter
-                    && getter.arguments().isEmpty()
-                    && Guess.PAYLOAD_GETTER.matches(getter.name())
-                ? getter.scope().stream()
-                : code.arguments().stream())
-        .anyMatch(uses::contains);
+    return !uses.isEmpty()
+        && Syntax.methodAround(call.site(), call.frame()).stream()
+            .flatMap(method -> method.find(Expression.class))
+            .flatMap(code ->
+                code instanceof Expression.Call getter
+                        && getter.arguments().isEmpty()
+                        && Guess.PAYLOAD_GETTER.matches(getter.name())
+                    ? getter.scope().stream()
+                    : code.arguments().stream())
+            .anyMatch(uses::contains);
   }
 
   /**
