@@ -1,5 +1,6 @@
 package dev.eoslint.analyzer.checker;
 
+import java.util.ArrayList;
 import static dev.eoslint.analyzer.checker.TestProgram.OUTAGE;
 import static dev.eoslint.analyzer.checker.TestProgram.RECORD;
 import static dev.eoslint.analyzer.checker.TestProgram.block;
@@ -37,6 +38,21 @@ final class SearchCostTest {
 
     assertThat(nodes(many, ALL_CLASSES)).isLessThanOrEqualTo(10 * nodes(few, ALL_CLASSES));
     assertThat(nodes(many, NO_CLASSES)).isGreaterThan(50 * nodes(few, NO_CLASSES));
+  }
+
+  @Test
+  void eachOfManyHandlersIsJudgedAtACostThatHardlyGrows() {
+    Program many = bus(200);
+
+    assertThat(ModelChecker.check(many).violations())
+        .filteredOn(each -> each.cause() == Violation.Cause.REDELIVERED)
+        .hasSize(200);
+    assertThat(nodes(many, ALL_CLASSES)).isLessThan(15 * nodes(bus(20), ALL_CLASSES));
+    ScenarioRunner runner = new ScenarioRunner(many, true);
+    Run usual = runner.run(runner.scenario(BranchChoices.USUAL));
+    Choice first = usual.choices().iterator().next();
+    assertThat(runner.run(runner.scenario(BranchChoices.USUAL.against(first))).choices())
+        .hasSizeLessThan(16);
   }
 
   @Test
@@ -170,6 +186,18 @@ final class SearchCostTest {
     assertThat(runner.run(usual.with(usual.route().against(asked))).choices())
         .extracting(Choice::taken)
         .containsExactly(!asked.taken());
+  }
+
+  /** Returns a listener that calls one of so many handlers, each with a write that adds up. */
+  private Program bus(int handlers) {
+    List<Routine> targets = new ArrayList<>();
+    for (int number = 0; number < handlers; number++) {
+      Routine handler = new Routine(code.site(), "Handler" + number, "handle", List.of("record"), false);
+      handler.define(code.write(Step.Repetition.ADDS), List.of(), true, false);
+      targets.add(handler);
+    }
+    return code.listener(
+        new Op.Invoke(code.site(), new Op.Unknown("handler", List.of()), List.of(RECORD), targets));
   }
 
   private static long nodes(Program program, int smallestClass) {
