@@ -1,6 +1,5 @@
 package dev.eoslint.analyzer.checker;
 
-import java.util.ArrayList;
 import static dev.eoslint.analyzer.checker.TestProgram.OUTAGE;
 import static dev.eoslint.analyzer.checker.TestProgram.RECORD;
 import static dev.eoslint.analyzer.checker.TestProgram.block;
@@ -16,6 +15,7 @@ import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Routine;
 import dev.eoslint.analyzer.checker.program.Slot;
 import dev.eoslint.analyzer.checker.program.Step;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -192,7 +192,8 @@ final class SearchCostTest {
   private Program bus(int handlers) {
     List<Routine> targets = new ArrayList<>();
     for (int number = 0; number < handlers; number++) {
-      Routine handler = new Routine(code.site(), "Handler" + number, "handle", List.of("record"), false);
+      Routine handler =
+          new Routine(code.site(), "Handler" + number, "handle", List.of("record"), false);
       handler.define(code.write(Step.Repetition.ADDS), List.of(), true, false);
       targets.add(handler);
     }

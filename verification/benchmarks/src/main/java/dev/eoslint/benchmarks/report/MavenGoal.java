@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The goal {@code check} with the README's severity, in a project's own build. Nothing is compiled.
+ * The goal {@code check} with default settings, in a project's own build. Nothing is compiled.
  *
  * @param maven the command and its options
  * @param version the version of the plugin, which Maven must be able to resolve

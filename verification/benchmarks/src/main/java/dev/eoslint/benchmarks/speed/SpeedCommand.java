@@ -128,8 +128,7 @@ public final class SpeedCommand implements Callable<Integer> {
     // Not Launcher.uncached, which also does without the class-data archive that users have.
     Launcher launcher = Launcher.of(List.of(eoslint.toAbsolutePath().toString()));
     new GateSweep(
-            new EoslintCommand(
-                launcher, List.of("--no-cache", "--min-severity=warning"), Race.PATIENCE),
+            new EoslintCommand(launcher, List.of("--no-cache"), Race.PATIENCE),
             Pmd.competitor(SpeedReport.PMD, pmd.get(), pmdRule.get(), "--no-cache"),
             out)
         .over(folder);
