@@ -182,6 +182,25 @@ final class InboxAdviceTest {
   }
 
   @Test
+  void plansForTheTransactionThatTheCureOfAnAmbiguousManagerOpens() throws IOException {
+    Billing service =
+        new Billing(root, false)
+            .with(
+                "4.2.0",
+                "",
+                "org.springframework.boot:spring-boot-starter-kafka",
+                "org.springframework.boot:spring-boot-starter-jooq")
+            .listening(
+                "@Transactional public void bill(Order order) throws IOException { ledger.update(\"UPDATE books SET sum = sum + 1\"); } @Autowired @Qualifier(\"ledger\") JdbcTemplate ledger;",
+                Billing.TWO_DATABASES);
+
+    assertThat(service.failing())
+        .extracting(Finding::rule)
+        .contains("transaction-manager-mismatch");
+    assertThat(codeOf(firstWriteOf(service))).contains("rollbackFor = IOException.class");
+  }
+
+  @Test
   void statesThatAWriteOfAnUnknownDatabaseMustGoToThePrimaryOne() throws IOException {
     Billing service =
         new Billing(root, true).listening("void bill(Order order) { ADD }", Billing.TWO_DATABASES);

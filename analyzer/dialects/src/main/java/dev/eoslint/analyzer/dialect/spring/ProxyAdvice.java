@@ -103,6 +103,16 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
     };
   }
 
+  /**
+   * Returns the database of an annotation's manager. It is unknown if the lookup throws, since the
+   * cure may choose another one than Boot's.
+   */
+  private String databaseOf(MergedAnnotation annotation) {
+    return managers.failureOf(annotation).isPresent()
+        ? ""
+        : databases.ofManager(ProxyAnnotations.managerName(annotation));
+  }
+
   private Optional<AroundAdvice> transaction(MergedAnnotation annotation, Resource resource) {
     String propagation = ProxyAnnotations.propagation(annotation);
     if (propagation.equals("NEVER")) {
@@ -125,9 +135,7 @@ record ProxyAdvice(KafkaManagers managers, Databases databases, Transactionals t
                   resource == Resource.DATABASE ? Propagation.NESTED : Propagation.JOIN;
               default -> Propagation.JOIN;
             },
-            resource == Resource.KAFKA
-                ? ""
-                : databases.ofManager(ProxyAnnotations.managerName(annotation)),
+            resource == Resource.KAFKA ? "" : databaseOf(annotation),
             rollbackFor,
             annotation.exceptions("noRollbackFor", "dontRollbackOn", "noRollbackForClassName")));
   }
