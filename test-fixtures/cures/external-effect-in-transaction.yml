@@ -794,7 +794,7 @@
 
 - name: sends the mail right before the mark
   fixture: mail-before-other-work-in-a-check
-  advice: Make this the last call
+  advice: make this the last call
   edits:
     - {file: OrderListener.java, old: 'sender.send(mail);', new: ''}
     - file: OrderListener.java

@@ -148,7 +148,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
           .withPath(send.path());
     }
     String goal =
-        "Skip only the writes for a known record, and send on every delivery. If the send reports an outcome, send the stored one.";
+        "Skip only the writes for a known record, and send on every delivery. Send the stored outcome under the same id each time, or an input that is published twice makes two events.";
     return inboxAt(harm, application)
         .map(inbox -> inbox.orElse(goal))
         .orElseGet(() -> SuggestedFix.of(goal))
@@ -165,7 +165,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
         .orElseGet(() ->
             SuggestedFix.of(
                 "Apply the duplicate check only to the writes outside Kafka, send on every delivery and wait for the result."
-                    + " Deduplicate downstream by event id."))
+                    + " Keep its event id the same each time, and deduplicate downstream by that id."))
         .addTo(problem(send))
         .withWhy(
             "The record is marked as processed before the send. After a crash or a failed send, the"

@@ -116,7 +116,7 @@ public record EffectFixes(KafkaApplication application, boolean commitsOffsets) 
           SuggestedFix.of(
               flaw == IdempotencyEvidence.Kind.LATE_MARK
                   ? "No check can rule out a crash right after the call. Pass an idempotency key if the receiver takes one, or else accept the risk by suppressing this finding."
-                  : "Make this the last call before the record is stored as processed, so that only a crash in between repeats it.");
+                  : "If it is urgent or a repeat does no harm, suppress this finding. Otherwise, make this the last call before the record is stored as processed, so that only a crash in between repeats it.");
       default -> of(effect);
     };
   }

@@ -100,7 +100,7 @@ record EventKey(Optional<Flow> flow, boolean ofRecord) {
    * Returns what else the key needs if one record makes several such calls, all but one of which
    * would be dropped.
    */
-  private Optional<String> partOf(Effect effect) {
+  Optional<String> partOf(Effect effect) {
     boolean inLoop =
         callOf(effect).filter(FixContext.Call::inLoop).isPresent() || effect.call().endsWith("All");
     boolean several =

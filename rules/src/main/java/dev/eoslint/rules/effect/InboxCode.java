@@ -43,6 +43,13 @@ record InboxCode(InboxCall call, InboxCall.Id id, EventKey key, boolean decidesS
       lines.add(
           "// Callers without a record need a copy of %s() as it is".formatted(call.method()));
     }
+    if (id.receivers().size() > 2) {
+      lines.add("// To keep Kafka's types out of these methods, pass the event's own id instead");
+    }
+    if (returnsOutcome()) {
+      lines.add(
+          "// Put each generated id that is sent into the outcome: a retry generates another");
+    }
     remarks.forEach(remark -> lines.add("// " + remark));
     return CandidateFix.inJava(text, String.join("\n", lines), call.needs()).calling(call.type());
   }

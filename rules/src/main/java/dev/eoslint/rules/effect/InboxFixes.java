@@ -61,7 +61,7 @@ record InboxFixes(EventKey key, KafkaApplication application) {
   /** Returns the fix for a call that no receiver deduplicates, such as a mail. */
   SuggestedFix forCallWithoutKey(Effect call) {
     String text =
-        "Make this the last call, store the %s id after it and skip known ids, so that only a crash in between repeats it."
+        "If it can wait, make this the last call, store the %s id after it and skip known ids, so that only a crash in between repeats it."
             .formatted(key.subject());
     boolean swallowed =
         application

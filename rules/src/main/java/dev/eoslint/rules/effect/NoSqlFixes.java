@@ -83,9 +83,21 @@ record NoSqlFixes(EventKey key, Effect write) {
     }
     return SuggestedFix.of(
         call.contains("Mongo") && !call.contains("insert")
-            ? bounded + OF_GUARDED_UPSERT
+            ? boundedInWords(bounded) + OF_GUARDED_UPSERT
             : "Store the %s id in the same write, as the document id or with a condition that it is not there yet. %s"
                 .formatted(key.subject(), key.choice(write)));
+  }
+
+  /**
+   * Returns the advice with the suffix that code would show: one record may change a document
+   * twice.
+   */
+  private String boundedInWords(String single) {
+    return key.partOf(write)
+        .map(part ->
+            "Push the %s id, with a suffix for each %s, in the same write unless it is there, and $slice to more ids than a retry can repeat."
+                .formatted(key.subject(), part))
+        .orElse(single);
   }
 
   /**

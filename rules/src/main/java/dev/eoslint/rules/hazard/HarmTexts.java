@@ -196,7 +196,7 @@ public final class HarmTexts {
               harm,
               "A duplicate check also skips this send when a record is redelivered.",
               "If the send fails or aborts, the retry is skipped as a duplicate and the output is lost.",
-              "Apply the duplicate check only to the writes outside Kafka, and send on every delivery.",
+              "Apply the duplicate check only to the writes outside Kafka, and send on every delivery. Send the stored outcome under the same id each time, or an input that is published twice makes two events.",
               "checks for a duplicate");
       case RETRY_THROWS ->
           at(

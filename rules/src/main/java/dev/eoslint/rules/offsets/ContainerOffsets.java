@@ -19,8 +19,6 @@ import dev.eoslint.rules.setting.TwoClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Listeners that open a transaction of their own, in a container that commits the offsets without
@@ -45,12 +43,20 @@ final class ContainerOffsets {
           SuggestedFix fix = fix(transaction, container, pipeline, application);
           problems(transaction, container, pipeline).stream()
               .map(fix::addTo)
+              .map(problem ->
+                  spans
+                      ? problem
+                      : CheckedListeners.prepare(problem, sendsOf(transaction), application))
               .map(problem -> SendHelpers.weigh(problem, transaction, application))
               .forEach(problems::add);
         }
       }
     }
     return problems;
+  }
+
+  private static List<Site> sendsOf(TransactionScope transaction) {
+    return transaction.sends().stream().map(Action.Send::site).toList();
   }
 
   private static boolean isByConsumer(Action.OffsetCommit commit) {
@@ -155,8 +161,7 @@ final class ContainerOffsets {
   /** Returns what else must change for the sends to join the container's transaction. */
   private static String toJoin(
       TransactionScope transaction, Pipeline pipeline, KafkaApplication application) {
-    Set<Site> sends =
-        transaction.sends().stream().map(Action.Send::site).collect(Collectors.toSet());
+    List<Site> sends = sendsOf(transaction);
     if (transaction.kind() != TransactionScope.Kind.EXECUTE_IN_TRANSACTION) {
       return isAlwaysNew(transaction, application) ? ", and remove REQUIRES_NEW." : ".";
     }

@@ -18,6 +18,7 @@ import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.rules.hazard.HazardText;
 import dev.eoslint.rules.hazard.SendProblems;
+import dev.eoslint.rules.offsets.CheckedListeners;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,8 @@ public final class SendOutsideTransaction implements Rule {
             SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_THREAD),
             application
                 .hazards(DeliveryHazard.SendWithoutTransaction.class)
-                .map(SendOutsideTransaction::ofTemplate)
+                .map(send ->
+                    CheckedListeners.prepare(ofTemplate(send), List.of(send.site()), application))
                 .collect(
                     Collectors.groupingBy(
                         each -> List.of(each.site().file(), each.fix()),

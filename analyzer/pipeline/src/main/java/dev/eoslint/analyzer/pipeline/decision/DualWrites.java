@@ -33,7 +33,7 @@ record DualWrites(FlowCode code, Search search) {
       Explanation.of(
           "Database change commits before the Kafka transaction that announces it.",
           "If the Kafka commit fails, the change stays. A repeated call finds it and sends nothing.",
-          "Send the record also when the change is already there, and have the caller retry. A repeated call then sends it twice, unless you send from an outbox table.");
+          "If its readers drop duplicates, send the record also when the change is already there, under the same id, and have the caller retry. Otherwise, send it from an outbox table.");
 
   /** The send announces a change, and nothing after it records whether that has happened. */
   boolean followsWrite(Violation lost) {

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.engine.query.Syntax;
 import dev.eoslint.analyzer.facts.Event;
 import dev.eoslint.analyzer.facts.Occurrence;
 import dev.eoslint.analyzer.ir.Expression;
+import dev.eoslint.analyzer.ir.Method;
 import dev.eoslint.analyzer.ir.TypeName;
 import dev.eoslint.analyzer.ir.Variable;
 import dev.eoslint.analyzer.model.CallStep;
@@ -145,10 +146,28 @@ public record InboxSurvey(FlowCode code, Records records, StoreSetup stores) {
                         Records.freeName(
                             "record", receivers.isEmpty() ? List.of(host) : receivers))),
             freeStep(host),
-            receivers.stream().map(MethodSymbol::displayName).toList(),
+            receivers.stream()
+                .flatMap(InboxSurvey::declarationsOf)
+                .map(MethodSymbol::displayName)
+                .distinct()
+                .toList(),
             !receivers.isEmpty() && !host.equals(entry) && host.calls().limit(2).count() > 1,
             batch.isPresent() && host.equals(entry),
             payloads));
+  }
+
+  /**
+   * Returns the methods of the project's interfaces that {@code method} implements, and then
+   * itself.
+   */
+  private static Stream<MethodSymbol> declarationsOf(MethodSymbol method) {
+    Method declared = method.declaration();
+    Stream<MethodSymbol> implemented =
+        method.owner().methods(declared.name(), declared.parameters().size()).stream()
+            .filter(other -> other.declaration().body().isEmpty())
+            .filter(other ->
+                other.declaration().site().library().isEmpty() && !other.owner().isOutline());
+    return Stream.concat(implemented, Stream.of(method));
   }
 
   /** Returns whether one loop over the batch holds all accesses, so that each is for one record. */
