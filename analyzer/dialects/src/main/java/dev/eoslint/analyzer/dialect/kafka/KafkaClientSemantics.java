@@ -264,6 +264,10 @@ public final class KafkaClientSemantics implements LibrarySemantics {
           AbstractValue.of(new Value.Random("Uuid.randomUuid()", List.of(invocation.site()))));
     } else if (invocation.creates(KafkaTypes.PRODUCER_RECORD)) {
       return Optional.of(described(KafkaTypes.PRODUCER_RECORD, invocation));
+    } else if (invocation.calls(KafkaTypes.PRODUCER_RECORD, "headers")
+        || invocation.calls(KafkaTypes.HEADERS, "add")
+        || invocation.calls(KafkaTypes.HEADERS, "remove")) {
+      return Optional.of(invocation.derivedResult(JavaType.library(KafkaTypes.HEADERS)));
     } else if (invocation.creates(KafkaTypes.TOPIC_PARTITION)) {
       return Optional.of(described(KafkaTypes.TOPIC_PARTITION, invocation));
     } else if (invocation.calls(KafkaTypes.PARTITION_INFO, TOPIC)

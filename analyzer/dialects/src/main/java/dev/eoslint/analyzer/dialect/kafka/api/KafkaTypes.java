@@ -28,6 +28,7 @@ public final class KafkaTypes {
   public static final String OFFSET_AND_METADATA = CONSUMERS + "OffsetAndMetadata";
   public static final String TOPIC_PARTITION = "org.apache.kafka.common.TopicPartition";
   public static final String PARTITION_INFO = "org.apache.kafka.common.PartitionInfo";
+  public static final String HEADERS = "org.apache.kafka.common.header.Headers";
   public static final String ISOLATION_LEVEL = "org.apache.kafka.common.IsolationLevel";
 
   public static final String EXIT = "org.apache.kafka.common.utils.Exit";
