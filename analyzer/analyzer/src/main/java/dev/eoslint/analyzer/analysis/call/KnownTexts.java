@@ -14,15 +14,18 @@ import dev.eoslint.analyzer.symbols.StepBack;
 import dev.eoslint.analyzer.symbols.TypeSymbol;
 import dev.eoslint.analyzer.symbols.TypeSymbol.FieldSymbol;
 import dev.eoslint.analyzer.symbols.TypedExpression;
+import dev.eoslint.analyzer.symbols.VariableSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,11 +40,22 @@ final class KnownTexts {
   private static final String UNKNOWN = "{}";
   private static final int MOST_STEPS = 2_000;
   private static final int LONGEST_TEXT = 20_000;
+  private static final Pattern NAME = Pattern.compile("[\\w.-]+");
+  private static final Pattern AUTHORIZATION = Pattern.compile(".*auth(?:orization|entication)?");
   private static final Set<String> CLIENTS = ApiTables.names("clients-with-base-address");
 
   private final SettingTexts settings;
   private final MethodSteps steps;
   private final Map<FieldSymbol, List<TypedExpression>> fieldValues = new HashMap<>();
+
+  // Each way to a call evaluates the same code again, and resolving its names costs most of that.
+  private final IdentityHashMap<Expression, Optional<VariableSymbol>> variables =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<Expression, Optional<String>> readSettings =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<Expression, List<MethodSymbol>> calledHelpers =
+      new IdentityHashMap<>();
+
   private final Set<Object> open = new HashSet<>();
   private int spent;
 
@@ -86,7 +100,7 @@ final class KnownTexts {
           case Expression.Switch choice -> anyOf(resultsOf(choice).map(code::part));
           case Expression.Assignment change -> of(code.part(change.value()));
           case Expression.Name _, Expression.Select _ -> ofVariable(code);
-          case Expression.Call _ -> settings.readBy(code.code()).orElseGet(() -> ofCall(code));
+          case Expression.Call _ -> settingReadBy(code).orElseGet(() -> ofCall(code));
           case Expression.Creation _ -> allOf(code.arguments());
           case Expression.Lambda _ ->
               anyOf(StepBack.toResults(code.code()).stream().map(code::beside));
@@ -112,7 +126,7 @@ final class KnownTexts {
     List<String> texts = new ArrayList<>();
     String last = "";
     for (Bound value : values) {
-      last = last.matches("[\\w.-]+") && isSecret(last) ? "" : of(value);
+      last = NAME.matcher(last).matches() && isSecret(last) ? "" : of(value);
       texts.add(last);
     }
     return listed(texts.stream());
@@ -120,7 +134,7 @@ final class KnownTexts {
 
   private static boolean isSecret(String name) {
     return SecretNames.isSecret(name)
-        || name.toLowerCase(Locale.ROOT).matches(".*auth(?:orization|entication)?");
+        || AUTHORIZATION.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 
   private String concatenation(Bound sum) {
@@ -145,9 +159,15 @@ final class KnownTexts {
         : of(piece);
   }
 
+  private Optional<String> settingReadBy(Bound code) {
+    return readSettings.computeIfAbsent(code.expression(), _ -> settings.readBy(code.code()));
+  }
+
   private String ofCall(Bound call) {
     List<MethodSymbol> helpers =
-        call.ownCallees().flatMap(it -> Declarations.bodiesOf(it, call.code())).toList();
+        calledHelpers.computeIfAbsent(
+            call.expression(),
+            _ -> call.ownCallees().flatMap(it -> Declarations.bodiesOf(it, call.code())).toList());
     String result =
         oneOf(
             helpers.stream()
@@ -162,7 +182,9 @@ final class KnownTexts {
   }
 
   private String ofVariable(Bound name) {
-    return switch (name.code().variable().orElse(null)) {
+    return switch (variables
+        .computeIfAbsent(name.expression(), _ -> name.code().variable())
+        .orElse(null)) {
       case null -> ofConstant(name);
       case LocalSymbol local -> valueOf(local.declaration(), () -> ofLocal(local, name));
       case FieldSymbol field when Declarations.isOwn(field.owner()) ->
@@ -249,7 +271,7 @@ final class KnownTexts {
   private String ofField(FieldSymbol field, Bound use) {
     return settings
         .injectedBy(field.declaration().annotations(), field.owner())
-        .or(() -> settings.readBy(use.code()))
+        .or(() -> settingReadBy(use))
         .orElseGet(() ->
             unlessOpen(
                 field,

@@ -4,6 +4,7 @@ import dev.eoslint.analyzer.dialect.spi.ModuleContext;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotation;
 import dev.eoslint.analyzer.dialect.spring.bean.MergedAnnotations;
 import dev.eoslint.analyzer.dialect.spring.delivery.ProxyAnnotations;
+import dev.eoslint.analyzer.source.Deferred;
 import dev.eoslint.analyzer.symbols.JavaProject;
 import dev.eoslint.analyzer.symbols.MethodSymbol;
 import java.util.Optional;
@@ -14,15 +15,22 @@ import java.util.Optional;
  * <p>Source: {@code AbstractTransactionManagementConfiguration} and {@code
  * AnnotationTransactionAttributeSource}.
  */
-record Transactionals(ModuleContext module) {
+final class Transactionals {
   private static final String ENABLE =
       "org.springframework.transaction.annotation.EnableTransactionManagement";
+
+  private final ModuleContext module;
+  private final Deferred<Optional<Boolean>> oldSpring = new Deferred<>(this::isBeforeSpring6);
+
+  Transactionals(ModuleContext module) {
+    this.module = module;
+  }
 
   /** Returns the annotation that applies to {@code method}. */
   Optional<MergedAnnotation> on(MethodSymbol method) {
     return ProxyAnnotations.transactional(method)
         .filter(annotation ->
-            isBeforeSpring6().map(old -> applies(annotation, method, old)).orElse(true));
+            oldSpring.get().map(old -> applies(annotation, method, old)).orElse(true));
   }
 
   /** Spring 5 reads JTA's annotation from {@code javax}, and its proxies only public methods. */

@@ -61,7 +61,7 @@ record InboxSetup(
     boolean taken =
         written
             .map(type -> type.declaration().name().equals(other))
-            .orElseGet(() -> typesNamed(usual).findAny().isPresent() || isTableTaken());
+            .orElseGet(() -> typesNamed(usual).findAny().isPresent() || stores.isInboxTableTaken());
     TypeSymbol home = written.orElseGet(this::scannedNeighbor);
     return Optional.of(
         new InboxClass(
@@ -122,17 +122,17 @@ record InboxSetup(
   }
 
   /** Returns whether the usual table is something else's, or an inbox has the other one already. */
-  private boolean isTableTaken() {
-    List<SourceFile> usual = filesWith(TABLE);
-    return showInboxTable(filesWith(OTHER_TABLE)) || (!usual.isEmpty() && !showInboxTable(usual));
+  static boolean isTableTaken(SourceTree sources) {
+    List<SourceFile> usual = filesWith(TABLE, sources);
+    return showInboxTable(filesWith(OTHER_TABLE, sources), sources)
+        || (!usual.isEmpty() && !showInboxTable(usual, sources));
   }
 
-  private boolean showInboxTable(List<SourceFile> files) {
-    return !project().sources().containingAny(files, List.of("stored_at_millis")).isEmpty();
+  private static boolean showInboxTable(List<SourceFile> files, SourceTree sources) {
+    return !sources.containingAny(files, List.of("stored_at_millis")).isEmpty();
   }
 
-  private List<SourceFile> filesWith(String table) {
-    SourceTree sources = project().sources();
+  private static List<SourceFile> filesWith(String table, SourceTree sources) {
     return Stream.of(FileKind.SQL, FileKind.XML, FileKind.YAML, FileKind.JAVA)
         .flatMap(kind -> sources.containingAny(sources.files(kind), List.of(table)).stream())
         .toList();

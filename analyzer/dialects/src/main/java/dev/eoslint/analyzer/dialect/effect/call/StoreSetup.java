@@ -26,9 +26,12 @@ public final class StoreSetup implements CallObserver {
   private final ModuleContext module;
   private final Map<LibraryName, Boolean> known = new HashMap<>();
   private final Deferred<SqlDialect> dialect = new Deferred<>(this::findDialect);
+  private final Deferred<Boolean> inboxTableTaken;
 
   public StoreSetup(ModuleContext module) {
     this.module = module;
+    this.inboxTableTaken =
+        new Deferred<>(() -> InboxSetup.isTableTaken(module.project().sources()));
   }
 
   /** Returns whether {@code fact} holds for the module that makes {@code call}. */
@@ -48,6 +51,11 @@ public final class StoreSetup implements CallObserver {
    */
   public Optional<InboxClass> inboxFor(TypeSymbol listener, Optional<DatabaseBeans> database) {
     return new InboxSetup(module, this, listener, database).find();
+  }
+
+  /** Searches once for all listeners, since it reads every source file. */
+  boolean isInboxTableTaken() {
+    return inboxTableTaken.get();
   }
 
   boolean isPostgresql() {
