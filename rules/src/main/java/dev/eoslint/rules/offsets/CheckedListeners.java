@@ -21,13 +21,11 @@ public final class CheckedListeners {
           IdempotencyEvidence.Kind.UNCONFIRMED_CHECK,
           IdempotencyEvidence.Kind.REFUTED_CHECK);
 
-  private CheckedListeners() {}
+  private final boolean present;
 
-  /**
-   * Returns the problem with a first step, if a listener with such a check makes one of the sends.
-   */
-  public static Problem prepare(Problem problem, List<Site> sends, KafkaApplication application) {
-    boolean checked =
+  /** Looks for a listener that has such a check and makes one of the sends. */
+  public CheckedListeners(List<Site> sends, KafkaApplication application) {
+    this.present =
         application.flows().stream()
             .filter(
                 flow -> flow.outputs().stream().map(Flow.Output::site).anyMatch(sends::contains))
@@ -35,12 +33,19 @@ public final class CheckedListeners {
             .flatMap(flow -> flow.effects().stream())
             .flatMap(each -> each.effect().evidence().stream())
             .anyMatch(evidence -> CHECKS.contains(evidence.kind()));
-    return checked
-        ? problem
-            .withWhy(
-                problem.why()
-                    + " Once the container has a transaction, the duplicate check commits before Kafka, so a retry must send again.")
-            .withFix("First have the duplicate check resend stored output. " + problem.fix())
+  }
+
+  /** Returns the sentence that has to begin the fix; empty without such a listener. */
+  public String firstStep() {
+    return present ? "First have the duplicate check resend stored output. " : "";
+  }
+
+  /** Returns the problem with the reason for that step. */
+  public Problem explain(Problem problem) {
+    return present
+        ? problem.withWhy(
+            problem.why()
+                + " Once the container has a transaction, the duplicate check commits before Kafka, so a retry must send again.")
         : problem;
   }
 

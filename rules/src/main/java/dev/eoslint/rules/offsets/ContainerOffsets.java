@@ -40,13 +40,12 @@ final class ContainerOffsets {
         boolean inOrder = spans && transaction.offsetCommits().isEmpty();
         if (!inOrder
             && transaction.offsetCommits().stream().allMatch(ContainerOffsets::isByConsumer)) {
-          SuggestedFix fix = fix(transaction, container, pipeline, application);
+          CheckedListeners checked =
+              new CheckedListeners(spans ? List.of() : sendsOf(transaction), application);
+          SuggestedFix fix = fix(transaction, container, checked, pipeline, application);
           problems(transaction, container, pipeline).stream()
               .map(fix::addTo)
-              .map(problem ->
-                  spans
-                      ? problem
-                      : CheckedListeners.prepare(problem, sendsOf(transaction), application))
+              .map(checked::explain)
               .map(problem -> SendHelpers.weigh(problem, transaction, application))
               .forEach(problems::add);
         }
@@ -132,6 +131,7 @@ final class ContainerOffsets {
   private static SuggestedFix fix(
       TransactionScope transaction,
       UnmanagedContainer container,
+      CheckedListeners checked,
       Pipeline pipeline,
       KafkaApplication application) {
     Need oneCluster = Precondition.ONE_CLUSTER.holdsIf(!TwoClusters.spans(pipeline, transaction));
@@ -142,7 +142,8 @@ final class ContainerOffsets {
     return SuggestedFix.choose(
         List.of(
             CandidateFix.inWords(
-                manager + toJoin(transaction, pipeline, application), List.of(oneCluster))),
+                checked.firstStep() + manager + toJoin(transaction, pipeline, application),
+                List.of(oneCluster))),
         TwoClusters.OFFSETS);
   }
 

@@ -2,6 +2,7 @@ package dev.eoslint.rules.protocol;
 
 import dev.eoslint.analyzer.model.DeliveryHazard;
 import dev.eoslint.analyzer.model.EvidenceClass;
+import dev.eoslint.analyzer.model.Explanation;
 import dev.eoslint.analyzer.model.KafkaApplication;
 import dev.eoslint.analyzer.model.Producer;
 import dev.eoslint.analyzer.model.ProducerCall;
@@ -56,8 +57,7 @@ public final class SendOutsideTransaction implements Rule {
             SendProblems.stray(application, DeliveryHazard.StraySend.Reason.OTHER_THREAD),
             application
                 .hazards(DeliveryHazard.SendWithoutTransaction.class)
-                .map(send ->
-                    CheckedListeners.prepare(ofTemplate(send), List.of(send.site()), application))
+                .map(send -> ofTemplate(send, application))
                 .collect(
                     Collectors.groupingBy(
                         each -> List.of(each.site().file(), each.fix()),
@@ -117,14 +117,21 @@ public final class SendOutsideTransaction implements Rule {
         .map(each -> each.printedUnder(new FixDetails.Cause(first, each.message())));
   }
 
-  private static Problem ofTemplate(DeliveryHazard.SendWithoutTransaction send) {
-    Problem problem =
+  private static Problem ofTemplate(
+      DeliveryHazard.SendWithoutTransaction send, KafkaApplication application) {
+    CheckedListeners checked = new CheckedListeners(List.of(send.site()), application);
+    Explanation own = send.explanation();
+    Explanation advice =
+        own.withFix(checked.firstStep() + own.fix().orElse(send.fix())).offering(own.candidates());
+    HazardText text =
         new HazardText(
-                "A transactional template sends while no transaction is open.",
-                "The call throws IllegalStateException (No transaction is in process), and nothing is"
-                    + " sent.",
-                send.fix())
-            .at(send)
+            "A transactional template sends while no transaction is open.",
+            "The call throws IllegalStateException (No transaction is in process), and nothing is"
+                + " sent.",
+            send.fix());
+    Problem problem =
+        checked
+            .explain(text.at(send.site(), advice))
             .withRelated(send.entry(), "opens no transaction")
             .withPath(send.path());
     return HazardText.provenUnless(
