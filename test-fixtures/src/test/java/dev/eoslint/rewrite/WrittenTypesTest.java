@@ -31,13 +31,15 @@ final class WrittenTypesTest {
   private static final int SAMPLE = 30;
 
   /**
-   * Here only a written type says that an object from unread code is a consumer, or holds Flink's
-   * settings. Without it the row is gone or not applicable, but must still not pass.
+   * Here only a written type says that an object from unread code is a consumer, wraps a producer,
+   * or holds Flink's settings. Without it the row is gone or not applicable, but must still not
+   * pass.
    */
   private static final Set<String> KNOWN_BY_WRITTEN_TYPE =
       Set.of(
           "offsets-assumed-contiguous/silent/type-of-another-library",
           "offsets-not-in-transaction/silent/consumer-of-unknown-origin",
+          "transaction-not-completed/fires/wrapper-from-a-library-pool",
           "transactional-id-shared-in-process/fires/flink-sinks-read-one-option");
 
   @Tag("sweep")
