@@ -131,7 +131,8 @@ record OwedRows(
   private Stream<CheckedItem> ofIdsWithoutTransaction() {
     Set<ApplicationModule> settled = modulesWith(MainCheck.EFFECTS);
     Set<ApplicationModule> withSettings = modulesWith(MainCheck.AUTO_COMMIT);
-    Set<ApplicationModule> consuming = deployedWith(takers().map(taker -> moduleOf(taker.site())));
+    Set<ApplicationModule> consuming =
+        takers().map(taker -> moduleOf(taker.site())).collect(Collectors.toSet());
     Set<Site> ofServers =
         read.unattached().stream()
             .filter(each -> each.basis() == UnattachedSetting.Basis.OUT_OF_VIEW)
@@ -147,10 +148,10 @@ record OwedRows(
         continue;
       }
       Set<ApplicationModule> users = usersOf(id.site());
-      if (Collections.disjoint(users, settled)) {
+      if (!runTogether(users, settled)) {
         settled.addAll(users);
         missing.add(besideId(MainCheck.EFFECTS, id));
-        if (!Collections.disjoint(users, consuming) && Collections.disjoint(users, withSettings)) {
+        if (runTogether(users, consuming) && !runTogether(users, withSettings)) {
           OF_CONSUMER.forEach(check -> missing.add(besideId(check, id)));
         }
       }
@@ -183,16 +184,23 @@ record OwedRows(
 
   /** Returns the modules whose code may get the id at a place. */
   private Set<ApplicationModule> usersOf(Site id) {
-    return deployedWith(
-        Stream.of(
-                Stream.of(moduleOf(id)),
-                application().producers().stream()
-                    .filter(each -> each.identities().stream().anyMatch(it -> it.site().equals(id)))
-                    .map(Producer::module),
-                read.unattached().stream()
-                    .filter(each -> each.site().equals(id))
-                    .flatMap(each -> each.modules().stream()))
-            .flatMap(Function.identity()));
+    return Stream.of(
+            Stream.of(moduleOf(id)),
+            application().producers().stream()
+                .filter(each -> each.identities().stream().anyMatch(it -> it.site().equals(id)))
+                .map(Producer::module),
+            read.unattached().stream()
+                .filter(each -> each.site().equals(id))
+                .flatMap(each -> each.modules().stream()))
+        .flatMap(Function.identity())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns whether one process has a module of each set. A common library is not enough. */
+  private boolean runTogether(Set<ApplicationModule> some, Set<ApplicationModule> others) {
+    // The first step leads from a library to its application, and the second to its other ones.
+    return !Collections.disjoint(deployedWith(deployedWith(some.stream()).stream()), others)
+        || !Collections.disjoint(some, deployedWith(others.stream()));
   }
 
   private Stream<Endpoint> takers() {
@@ -202,7 +210,7 @@ record OwedRows(
   }
 
   private Set<ApplicationModule> modulesWithId() {
-    Set<ApplicationModule> all = modulesWith(MainCheck.TRANSACTIONAL_ID);
+    Set<ApplicationModule> all = deployedWith(modulesWith(MainCheck.TRANSACTIONAL_ID).stream());
     all.addAll(
         deployedWith(
             application().producers().stream()
@@ -212,8 +220,10 @@ record OwedRows(
   }
 
   private Set<ApplicationModule> modulesWith(MainCheck check) {
-    return deployedWith(
-        rows.stream().filter(row -> row.check() == check).map(row -> moduleOf(row.site())));
+    return rows.stream()
+        .filter(row -> row.check() == check)
+        .map(row -> moduleOf(row.site()))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private Set<ApplicationModule> deployedWith(Stream<ApplicationModule> modules) {
