@@ -113,7 +113,8 @@ local function run()
 
   vim.fn.writefile({ 'rules:', '  transactional-id-shared-in-process: off' }, '.eoslint.yml')
   await('a settings file that another program writes', function()
-    return #problems(java) == 0
+    -- Without that rule, nothing has judged whether the id differs between instances.
+    return #problems(java) == 1 and find(java, 'not-checked')
   end)
 
   local client = (vim.lsp.get_clients or vim.lsp.get_active_clients)()[1]
