@@ -24,6 +24,9 @@ const AUTO_COMMIT = "auto-commit-in-transactional-loop";
 const EFFECT = "external-effect-in-transaction";
 const FIXED_ID = "hardcoded-transactional-id";
 const UNCOMMITTED = "pipeline-reads-uncommitted";
+// These two are infos on the container's defaults, which Eclipse shows as warnings.
+const FENCED = "abort-without-rewind";
+const SKIPPED = "failure-skipped-then-committed";
 
 const [project = "", mavenSettings = "", workspace = "", program = "", ...options] = process.argv.slice(2);
 /** What the server has last published for each file name. */
@@ -107,17 +110,23 @@ function storedRules(): string[] {
 async function main() {
   await inServer((server) => buildUntil(server, () => published.has("OrderListener.java")));
   assert.deepEqual(published.get("pom.xml") ?? [], []);
-  assert.deepEqual(published.get("OrderListener.java"), [`22 ${UNCOMMITTED}`, `31 ${EFFECT}`, `36 ${EFFECT}`]);
-  assert.deepEqual(storedRules(), [AUTO_COMMIT, EFFECT, EFFECT, FIXED_ID, UNCOMMITTED]);
-  console.log("ok: five markers after the import");
+  assert.deepEqual(published.get("OrderListener.java"), [
+    `22 ${FENCED}`,
+    `22 ${SKIPPED}`,
+    `22 ${UNCOMMITTED}`,
+    `31 ${EFFECT}`,
+    `36 ${EFFECT}`,
+  ]);
+  assert.deepEqual(storedRules(), [FENCED, AUTO_COMMIT, EFFECT, EFFECT, SKIPPED, FIXED_ID, UNCOMMITTED]);
+  console.log("ok: seven markers after the import");
 
   await inServer(async (server) => {
     await editSettings(server, "enable-auto-commit: true", "enable-auto-commit: false");
     await buildUntil(server, (hasErrors) => !hasErrors);
     await editSettings(server, "auto-offset-reset: earliest", "$&\n      isolation-level: read_committed");
-    await buildUntil(server, () => published.get("OrderListener.java")?.length === 2);
+    await buildUntil(server, () => published.get("OrderListener.java")?.length === 4);
   });
-  assert.deepEqual(storedRules(), [EFFECT, EFFECT, FIXED_ID]);
+  assert.deepEqual(storedRules(), [FENCED, EFFECT, EFFECT, SKIPPED, FIXED_ID]);
   console.log("ok: each fix removes its marker, also after a restart");
 }
 
