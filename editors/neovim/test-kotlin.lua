@@ -24,7 +24,7 @@ local function run()
   await('a finding in Kotlin', shows('unchecked-send'))
 
   vim.api.nvim_buf_set_lines(0, 0, 0, true, { '// not compiled' })
-  await('an unsaved edit is a gap', shows('coverage-gap'))
+  await('an unsaved edit is not checked', shows('not-checked'))
   vim.api.nvim_buf_set_lines(0, 0, 1, true, {})
   await('taking it back restores the finding', shows('unchecked-send'))
 
