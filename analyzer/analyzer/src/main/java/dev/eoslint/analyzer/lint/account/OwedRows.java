@@ -222,8 +222,25 @@ record OwedRows(
   private Set<ApplicationModule> modulesWith(MainCheck check) {
     return rows.stream()
         .filter(row -> row.check() == check)
-        .map(row -> moduleOf(row.site()))
+        .flatMap(row -> ownersOf(row.site()).stream())
         .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /**
+   * Returns the modules that a row counts for. One in a library counts only for those whose
+   * transactions run its code, if any are seen to, and not for all that use the library.
+   */
+  private List<ApplicationModule> ownersOf(Site row) {
+    ApplicationModule module = moduleOf(row);
+    List<ApplicationModule> callers =
+        read.units().modules().isService(module)
+            ? List.of()
+            : application().flows().stream()
+                .filter(Flow::isTransactional)
+                .filter(flow -> flow.reached().stream().anyMatch(code -> code.contains(row)))
+                .map(Flow::module)
+                .toList();
+    return callers.isEmpty() ? List.of(module) : callers;
   }
 
   private Set<ApplicationModule> deployedWith(Stream<ApplicationModule> modules) {
