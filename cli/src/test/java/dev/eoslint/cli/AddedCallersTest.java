@@ -7,6 +7,7 @@ import static dev.eoslint.cli.SharedLibraryProject.REPAIRS;
 import static dev.eoslint.cli.SharedLibraryProject.SOURCES;
 import static dev.eoslint.cli.SharedLibraryProject.addListener;
 import static dev.eoslint.cli.SharedLibraryProject.removeKey;
+import static dev.eoslint.cli.SharedLibraryProject.turnOffTransactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.Checker;
@@ -111,6 +112,7 @@ final class AddedCallersTest {
   @Test
   void listenerThatMovesToAnotherServicePasses() throws IOException {
     project.move(STARTS, STARTS.replace(RENTALS, REPAIRS));
+    turnOffTransactions(project, RENTALS);
 
     assertThat(project.findings(GATE, SINCE)).isEmpty();
     assertThat(project.findings(GATE, SINCE, REPAIRS)).isEmpty();

@@ -10,6 +10,7 @@ import static dev.eoslint.cli.SharedLibraryProject.SOURCES;
 import static dev.eoslint.cli.SharedLibraryProject.addListener;
 import static dev.eoslint.cli.SharedLibraryProject.addService;
 import static dev.eoslint.cli.SharedLibraryProject.removeKey;
+import static dev.eoslint.cli.SharedLibraryProject.turnOffTransactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -173,6 +174,7 @@ final class FindingOwnersTest {
     project.replace("backend/pom.xml", "</modules>", "<module>maps</module></modules>");
     addReader(REPAIRS, "Starts-done");
     addReader("backend/maps", "Starts");
+    turnOffTransactions(project, "backend/maps");
     String uncommitted = reader + " transactional-topic-read-uncommitted";
 
     assertThat(project.findings(GATE, REPAIRS)).containsExactly(uncommitted);

@@ -69,6 +69,11 @@ final class SharedLibraryProject {
         Repositories.COMMITTED + Repositories.PREFIX + name + "-${HOSTNAME:${random.uuid}}-\n");
   }
 
+  /** Removes the id's prefix, which is not checked in a service without a transaction. */
+  static void turnOffTransactions(ScratchProject project, String module) throws IOException {
+    project.write(module + PROPERTIES, Repositories.COMMITTED);
+  }
+
   /** Adds a listener that reads the topic {@code name}, and writes {@code name-done}. */
   static void addListener(ScratchProject project, String module, String name, String work)
       throws IOException {
