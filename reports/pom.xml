@@ -102,6 +102,24 @@
         </includes>
       </resource>
     </resources>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <!-- The types that are marked as API. -->
+            <sourceFileIncludes>
+              <include>dev/eoslint/reports/ConsoleReport.java</include>
+              <include>dev/eoslint/reports/ConsoleStyle.java</include>
+              <include>dev/eoslint/reports/JsonReport.java</include>
+              <include>dev/eoslint/reports/SarifOptions.java</include>
+              <include>dev/eoslint/reports/SarifReport.java</include>
+            </sourceFileIncludes>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

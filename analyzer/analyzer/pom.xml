@@ -59,10 +59,26 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <configuration>
+            <!-- The types that are marked as API. -->
             <sourceFileIncludes>
-              <include>dev/eoslint/analyzer/fix/*.java</include>
-              <include>dev/eoslint/analyzer/fixer/*.java</include>
-              <include>dev/eoslint/analyzer/lint/**/*.java</include>
+              <include>dev/eoslint/analyzer/fix/Fix.java</include>
+              <include>dev/eoslint/analyzer/fix/Fixes.java</include>
+              <include>dev/eoslint/analyzer/fix/TextEdit.java</include>
+              <include>dev/eoslint/analyzer/lint/Coverage.java</include>
+              <include>dev/eoslint/analyzer/lint/Guarantees.java</include>
+              <include>dev/eoslint/analyzer/lint/LibrarySettings.java</include>
+              <include>dev/eoslint/analyzer/lint/LintRequest.java</include>
+              <include>dev/eoslint/analyzer/lint/LintResult.java</include>
+              <include>dev/eoslint/analyzer/lint/LintSession.java</include>
+              <include>dev/eoslint/analyzer/lint/LintSettings.java</include>
+              <include>dev/eoslint/analyzer/lint/LintSummary.java</include>
+              <include>dev/eoslint/analyzer/lint/Linter.java</include>
+              <include>dev/eoslint/analyzer/lint/ProjectFolders.java</include>
+              <include>dev/eoslint/analyzer/lint/RuleCatalogue.java</include>
+              <include>dev/eoslint/analyzer/lint/RuleGroup.java</include>
+              <include>dev/eoslint/analyzer/lint/RuleSelection.java</include>
+              <include>dev/eoslint/analyzer/lint/RuleSetting.java</include>
+              <include>dev/eoslint/analyzer/lint/SettingsException.java</include>
             </sourceFileIncludes>
           </configuration>
         </plugin>

@@ -43,8 +43,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <configuration>
+            <!-- Central requires Javadoc, and this module has no API. -->
             <sourceFileIncludes>
-              <include>dev/eoslint/analyzer/dialect/effect/catalogue/*.java</include>
+              <include>dev/eoslint/analyzer/dialect/effect/catalogue/Unlisted.java</include>
             </sourceFileIncludes>
           </configuration>
         </plugin>

@@ -33,7 +33,15 @@
               <include>dev/eoslint/analyzer/model/Producer.java</include>
               <include>dev/eoslint/analyzer/model/Site.java</include>
               <include>dev/eoslint/analyzer/model/guarantee/*Verdict.java</include>
-              <include>dev/eoslint/analyzer/rule/*.java</include>
+              <include>dev/eoslint/analyzer/rule/Confidence.java</include>
+              <include>dev/eoslint/analyzer/rule/Finding.java</include>
+              <include>dev/eoslint/analyzer/rule/FixIntent.java</include>
+              <include>dev/eoslint/analyzer/rule/Problem.java</include>
+              <include>dev/eoslint/analyzer/rule/Rule.java</include>
+              <include>dev/eoslint/analyzer/rule/RuleDescription.java</include>
+              <include>dev/eoslint/analyzer/rule/RuleInfo.java</include>
+              <include>dev/eoslint/analyzer/rule/RuleSet.java</include>
+              <include>dev/eoslint/analyzer/rule/Severity.java</include>
             </sourceFileIncludes>
           </configuration>
         </plugin>
