@@ -218,11 +218,10 @@
                 <!-- Only its table of character widths is used. -->
                 <filter>
                   <artifact>org.jline:jline-terminal</artifact>
-                  <excludes>
-                    <exclude>META-INF/jline/**</exclude>
-                    <exclude>META-INF/native-image/**</exclude>
-                    <exclude>META-INF/services/**</exclude>
-                  </excludes>
+                  <includes>
+                    <include>META-INF/maven/**</include>
+                    <include>org/jline/utils/WCWidth*</include>
+                  </includes>
                 </filter>
                 <!-- Only its escape sequences are used. -->
                 <filter>
