@@ -68,6 +68,43 @@ final class AdviceSideEffectsTest {
             "Put each generated id that is sent into the outcome");
   }
 
+  @ParameterizedTest
+  @CsvSource({"Early, Late", "Late, Early"})
+  void sharedSendHasTheCheckTheStepsAndTheFixOfOneListener(String first, String second)
+      throws IOException {
+    String listener =
+        """
+        @Entity class %1$sMark { @Id String id; %1$sMark(String id) { this.id = id; } }
+        interface %1$sMarks extends org.springframework.data.jpa.repository.JpaRepository<%1$sMark, String> {}
+        @Component class %2$s {
+          @Autowired %1$sMarks marks; @Autowired Invoices invoices; @Autowired Publisher publisher;
+          @KafkaListener(topics = "%2$s") void receive(Order order) {
+            if (marks.existsById(order.eventId())) { return; }
+            marks.save(new %1$sMark(order.eventId()));
+            publisher.publish(order);
+          }
+        }
+        """;
+    String types =
+        listener.formatted("Amber", first)
+            + listener.formatted("Blue", second)
+            + "@Component class Publisher { @Autowired KafkaTemplate<String, String> kafka; void publish(Order order) { SEND } }";
+
+    assertThat(new Billing(root, true).listening("void bill(Order order) {}", types).failing())
+        .filteredOn(finding -> finding.rule().equals("duplicate-check-skips-send"))
+        .singleElement()
+        .satisfies(finding -> {
+          assertThat(finding.message()).contains("AmberMarks.existsById");
+          assertThat(finding.fix()).contains(first + ".receive()");
+          assertThat(finding.counterexample().steps())
+              .anyMatch(step -> step.text().contains("AmberMarks"))
+              .noneMatch(step -> step.text().contains("BlueMarks"));
+          assertThat(finding.related())
+              .filteredOn(place -> place.label().equals("checks for a duplicate"))
+              .hasSize(2);
+        });
+  }
+
   @Test
   void documentThatARecordChangesTwiceNeedsAnIdForEachChange() throws IOException {
     String loop =

@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.DeliveryHazard.ProvenHarm;
 import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.FailureDomain;
+import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.GuardedSend;
 import dev.eoslint.analyzer.model.KafkaApplication;
@@ -98,10 +99,10 @@ public final class DuplicateCheckSkipsSend implements Rule {
         .orElse(problem);
   }
 
-  /** Names the check and its mark, for each pipeline that makes the skipped send. */
+  /** Names the check and its mark, for each pipeline that has the harm. */
   private static Stream<Problem> inPipelines(ProvenHarm harm, KafkaApplication application) {
     List<Problem> problems = new ArrayList<>();
-    for (Pipeline pipeline : application.pipelines()) {
+    for (Pipeline pipeline : pipelinesOf(harm, application)) {
       pipeline
           .transaction()
           .ifPresent(transaction ->
@@ -114,7 +115,22 @@ public final class DuplicateCheckSkipsSend implements Rule {
           .map(send -> withoutTransaction(send, storedOutcome(harm, application)))
           .forEach(problems::add);
     }
-    return problems.stream();
+    return problems.stream().map(problem -> problem.withCounterexample(harm.counterexample()));
+  }
+
+  /**
+   * Returns the pipelines in which the path of a harm starts, or all if that is not known. Others
+   * may make the same send through a helper, but have their own check and need their own fix.
+   */
+  private static List<Pipeline> pipelinesOf(ProvenHarm harm, KafkaApplication application) {
+    List<Site> entries =
+        application.flows().stream()
+            .filter(flow -> EffectFixes.starts(flow, harm.path(), harm.site()))
+            .map(Flow::entry)
+            .toList();
+    List<Pipeline> own =
+        application.pipelines().stream().filter(each -> entries.contains(each.entry())).toList();
+    return own.isEmpty() ? application.pipelines() : own;
   }
 
   private static Stream<GuardedSend> guardedSends(List<Action> actions, Site site) {
