@@ -106,6 +106,17 @@ final class AdviceSideEffectsTest {
   }
 
   @Test
+  void catchThatWouldUndoTheWritesIsNamed() throws IOException {
+    Finding write =
+        first(
+            "external-effect-in-transaction",
+            "try { till.book(order); } catch (org.springframework.dao.DataAccessException failed) {} ADD SEND } @Autowired Till till; void unused() {",
+            "@Service class Till { @Autowired JdbcTemplate jdbc; @Transactional public void book(Order order) { ADD } }");
+
+    assertThat(write.fix()).containsPattern("Keep the catch \\(Billing.java:\\d+\\) out of");
+  }
+
+  @Test
   void documentThatARecordChangesTwiceNeedsAnIdForEachChange() throws IOException {
     String loop =
         """

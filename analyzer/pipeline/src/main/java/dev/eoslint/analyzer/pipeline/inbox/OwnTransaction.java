@@ -122,7 +122,8 @@ record OwnTransaction(Work work) {
             new InboxObstacle(
                 "In the transaction of the inbox, the failure that is caught at %s can undo all writes."
                     .formatted(handler.site().briefly()),
-                "Catch it around the transaction, and give the writes after it one of their own."));
+                "Keep the catch (%s) out of that transaction; later writes need their own."
+                    .formatted(handler.site().briefly())));
   }
 
   private Stream<Statement.Catch> handlersAround(DatabaseAccess access) {
