@@ -117,6 +117,20 @@ final class AdviceSideEffectsTest {
   }
 
   @Test
+  void ownCheckThatNoInboxFitsSendsAgainWithoutNewEvents() throws IOException {
+    Finding send =
+        first(
+            "duplicate-check-skips-send",
+            KNOWN
+                + "try { till.book(order); } catch (org.springframework.dao.DuplicateKeyException known) { return; } SEND } @Autowired Till till; void unused() {",
+            "@Service class Till { @Autowired JdbcTemplate jdbc; @Transactional public void book(Order order) { ADD"
+                + MARK
+                + " } }");
+
+    assertThat(send.fix()).contains("under the same id each time", "only for the same offset");
+  }
+
+  @Test
   void documentThatARecordChangesTwiceNeedsAnIdForEachChange() throws IOException {
     String loop =
         """

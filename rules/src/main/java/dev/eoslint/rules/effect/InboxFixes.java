@@ -37,25 +37,30 @@ record InboxFixes(EventKey key, KafkaApplication application) {
     return forListener().under(key.cause("has no duplicate check that covers its database writes"));
   }
 
-  /** Returns the fix for all database work of the listener, which each of its findings gets. */
+  /**
+   * Returns the fix for all database work of the listener, which each of its findings gets. Where
+   * the inbox class would change the work or miss a write, it says what to achieve and to take care
+   * of.
+   */
   SuggestedFix forListener() {
-    return orElse(goal(needsOutcome()));
+    boolean outcome = needsOutcome();
+    return orElse(
+        inbox()
+            .flatMap(InboxCall::obstacle)
+            .map(obstacle -> goalDespite(obstacle, outcome))
+            .orElseGet(() -> goal(outcome)));
   }
 
-  /**
-   * Returns the call of the inbox class. Where that would change the work or miss a write, it
-   * returns what to achieve and to take care of, and otherwise {@code goal} if there is no call.
-   */
+  /** Returns the call of the inbox class, or {@code goal} if no call fits. */
   SuggestedFix orElse(String goal) {
-    boolean outcome = needsOutcome();
     return SuggestedFix.choose(
         inbox().stream()
             .flatMap(call ->
                 call.id().stream()
-                    .map(id -> new InboxCode(call, id, key, outcome))
+                    .map(id -> new InboxCode(call, id, key, needsOutcome()))
                     .map(code -> code.fix(remarks(call))))
             .toList(),
-        inbox().flatMap(InboxCall::obstacle).map(it -> goalDespite(it, outcome)).orElse(goal));
+        goal);
   }
 
   /** Returns the fix for a call that no receiver deduplicates, such as a mail. */
