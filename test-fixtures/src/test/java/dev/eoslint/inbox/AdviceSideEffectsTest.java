@@ -72,26 +72,7 @@ final class AdviceSideEffectsTest {
   @CsvSource({"Early, Late", "Late, Early"})
   void sharedSendHasTheCheckTheStepsAndTheFixOfOneListener(String first, String second)
       throws IOException {
-    String listener =
-        """
-        @Entity class %1$sMark { @Id String id; %1$sMark(String id) { this.id = id; } }
-        interface %1$sMarks extends org.springframework.data.jpa.repository.JpaRepository<%1$sMark, String> {}
-        @Component class %2$s {
-          @Autowired %1$sMarks marks; @Autowired Invoices invoices; @Autowired Publisher publisher;
-          @KafkaListener(topics = "%2$s") void receive(Order order) {
-            if (marks.existsById(order.eventId())) { return; }
-            marks.save(new %1$sMark(order.eventId()));
-            publisher.publish(order);
-          }
-        }
-        """;
-    String types =
-        listener.formatted("Amber", first)
-            + listener.formatted("Blue", second)
-            + "@Component class Publisher { @Autowired KafkaTemplate<String, String> kafka; void publish(Order order) { SEND } }";
-
-    assertThat(new Billing(root, true).listening("void bill(Order order) {}", types).failing())
-        .filteredOn(finding -> finding.rule().equals("duplicate-check-skips-send"))
+    assertThat(ofSharedSend(marking("Amber", first, ""), marking("Blue", second, "")))
         .singleElement()
         .satisfies(finding -> {
           assertThat(finding.message()).contains("AmberMarks.existsById");
@@ -128,6 +109,20 @@ final class AdviceSideEffectsTest {
                 + " } }");
 
     assertThat(send.fix()).contains("under the same id each time", "only for the same offset");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Amber, Blue", "Blue, Amber"})
+  void sharedSendDescribesTheListenerWhoseLossIsProven(String assumed, String proven)
+      throws IOException {
+    assertThat(
+            ofSharedSend(
+                marking(assumed, assumed, " && marks.count() > 5"), marking(proven, proven, "")))
+        .singleElement()
+        .satisfies(finding -> {
+          assertThat(finding.message()).contains(proven + "Marks.existsById");
+          assertThat(finding.fix()).contains(proven + ".receive()");
+        });
   }
 
   @Test
@@ -188,6 +183,33 @@ final class AdviceSideEffectsTest {
                 .lint(new LintRequest(folder, List.of(folder), LintSettings.defaults()))
                 .findings())
         .anySatisfy(finding -> assertThat(finding.fix()).contains(words));
+  }
+
+  /** Returns a listener that stores each id in its own table, and then sends through a helper. */
+  private static String marking(String table, String listener, String furtherCondition) {
+    return """
+    @Entity class %1$sMark { @Id String id; %1$sMark(String id) { this.id = id; } }
+    interface %1$sMarks extends org.springframework.data.jpa.repository.JpaRepository<%1$sMark, String> {}
+    @Component class %2$s {
+      @Autowired %1$sMarks marks; @Autowired Invoices invoices; @Autowired Publisher publisher;
+      @KafkaListener(topics = "%2$s") void receive(Order order) {
+        if (marks.existsById(order.eventId())%3$s) { return; }
+        marks.save(new %1$sMark(order.eventId()));
+        publisher.publish(order);
+      }
+    }
+    """
+        .formatted(table, listener, furtherCondition);
+  }
+
+  private List<Finding> ofSharedSend(String... listeners) throws IOException {
+    String types =
+        String.join("", listeners)
+            + "@Component class Publisher { @Autowired KafkaTemplate<String, String> kafka; void publish(Order order) { SEND } }";
+    return new Billing(root, true)
+        .listening("void bill(Order order) {}", types).failing().stream()
+            .filter(finding -> finding.rule().equals("duplicate-check-skips-send"))
+            .toList();
   }
 
   private Finding first(String rule, String body, String types) throws IOException {

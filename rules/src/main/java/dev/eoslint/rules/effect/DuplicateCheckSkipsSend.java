@@ -119,8 +119,8 @@ public final class DuplicateCheckSkipsSend implements Rule {
   }
 
   /**
-   * Returns the pipelines in which the path of a harm starts, or all if that is not known. Others
-   * may make the same send through a helper, but have their own check and need their own fix.
+   * Returns the pipelines in which the path of a harm starts. Others may make the same send through
+   * a helper, but have their own check and need their own fix.
    */
   private static List<Pipeline> pipelinesOf(ProvenHarm harm, KafkaApplication application) {
     List<Site> entries =
@@ -128,9 +128,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
             .filter(flow -> EffectFixes.starts(flow, harm.path(), harm.site()))
             .map(Flow::entry)
             .toList();
-    List<Pipeline> own =
-        application.pipelines().stream().filter(each -> entries.contains(each.entry())).toList();
-    return own.isEmpty() ? application.pipelines() : own;
+    return application.pipelines().stream().filter(each -> entries.contains(each.entry())).toList();
   }
 
   private static Stream<GuardedSend> guardedSends(List<Action> actions, Site site) {
