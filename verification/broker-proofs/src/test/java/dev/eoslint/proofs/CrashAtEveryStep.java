@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Crashes a program at step n of record n, and restarts it, so that every step fails once. */
@@ -48,9 +49,13 @@ final class CrashAtEveryStep {
 
   /** Runs {@code program} until it has consumed all records, and returns its committed output. */
   List<String> run(Broker broker, String name, Program program) {
+    return run(broker, name, program, records);
+  }
+
+  private List<String> run(Broker broker, String name, Program program, List<String> input) {
     stepsTaken.clear();
-    Stage stage = Stage.of(broker, name, records.toArray(String[]::new));
-    ThrowingCallable start = () -> start(program, stage);
+    Stage stage = Stage.of(broker, name, input.toArray(String[]::new));
+    ThrowingCallable start = () -> start(program, stage, input.size());
     for (String record : records) {
       assertThatThrownBy(start).hasMessage(CRASH + " at " + record);
     }
@@ -58,8 +63,13 @@ final class CrashAtEveryStep {
     return stage.output().committed();
   }
 
-  private void start(Program program, Stage stage) throws Exception {
-    BooleanSupplier running = stage.before(records.size());
+  /** Returns the same for an input that has all records twice. Only the first ones meet a crash. */
+  List<String> runPublishedTwice(Broker broker, String name, Program program) {
+    return run(broker, name, program, Stream.concat(records.stream(), records.stream()).toList());
+  }
+
+  private void start(Program program, Stage stage, int end) throws Exception {
+    BooleanSupplier running = stage.before(end);
     Set<String> batch = new LinkedHashSet<>();
     program.run(
         stage.brokers(),

@@ -3,6 +3,7 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.proofs.programs.duplicatecheckskipssend.Repaired;
+import dev.eoslint.proofs.programs.duplicatecheckskipssend.SameOffset;
 import dev.eoslint.proofs.programs.duplicatecheckskipssend.Wrong;
 import java.sql.SQLException;
 import java.util.List;
@@ -42,10 +43,31 @@ final class DuplicateCheckSkipsSendTest {
     }
   }
 
+  @Test
+  void aStoredOffsetTellsARedeliveryFromAnInputThatIsPublishedTwice(Broker broker)
+      throws SQLException {
+    CrashAtEveryStep crashes = new CrashAtEveryStep(6);
+    try (Database always = till("always");
+        Database sameOffset = till("offsets")) {
+      List<String> twice =
+          crashes.runPublishedTwice(
+              broker, "duplicate-check-skips-send.always", new Repaired(always.source())::relay);
+      List<String> once =
+          crashes.runPublishedTwice(
+              broker,
+              "duplicate-check-skips-send.same-offset",
+              new SameOffset(sameOffset.source())::relay);
+
+      assertThat(twice).hasSize(12).hasSameElementsAs(crashes.records());
+      assertThat(once).isEqualTo(crashes.records());
+      assertThat(sameOffset.query("select fares from till")).containsExactly("6");
+    }
+  }
+
   private static Database till(String name) throws SQLException {
     return new Database(
         name,
-        "create table trip (id varchar primary key)",
+        "create table trip (id varchar primary key, booked_at bigint)",
         "create table till (fares int)",
         "insert into till values (0)");
   }
