@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.model.Counterexample;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.fixtures.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +23,8 @@ import org.commonmark.node.FencedCodeBlock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The examples of the two pages on the API work, and all that the pages show is marked as API. The
@@ -79,6 +83,8 @@ final class JavaApiTest {
       Pattern.compile("\\b(?:[A-Z]\\w*|\\w+(?=\\()|[a-z]+[A-Z]\\w*)");
 
   private static final Pattern MEMBER_OF_TYPE = Pattern.compile("\\b[A-Z]\\w*\\.\\w+");
+
+  private static final Pattern JAVADOC_FILE = Pattern.compile("<include>(.+\\.java)</include>");
 
   /** What the text of the pages names of Java, Kafka, Spring, SQL and the user's own code. */
   private static final Set<String> FOREIGN =
@@ -186,13 +192,31 @@ final class JavaApiTest {
 
   @Test
   void apiIsSmall() {
-    List<Element> types =
-        examples.marked().stream()
-            .filter(it -> it.getEnclosingElement().getKind() == ElementKind.PACKAGE)
-            .toList();
+    List<Element> types = markedTypes();
 
     assertThat(types).hasSizeLessThanOrEqualTo(50);
     assertThat(examples.marked().size() - types.size()).isLessThanOrEqualTo(250);
+  }
+
+  /** A release has room only for the Javadoc of the API, so these modules list its files. */
+  @ParameterizedTest
+  @ValueSource(strings = {"analyzer/analyzer", "analyzer/inputs", "analyzer/model", "reports"})
+  void javadocCoversTheMarkedTypes(String module) throws IOException {
+    Path home = Repository.root().resolve(module);
+    List<PathMatcher> listed =
+        JAVADOC_FILE
+            .matcher(Files.readString(home.resolve("pom.xml")))
+            .results()
+            .map(it -> home.getFileSystem().getPathMatcher("glob:" + it.group(1)))
+            .toList();
+    Stream<String> marked =
+        markedTypes().stream()
+            .map(type -> type.toString().replace('.', '/') + ".java")
+            .filter(file -> Files.exists(home.resolve("src/main/java").resolve(file)));
+
+    assertThat(marked)
+        .isNotEmpty()
+        .allMatch(file -> listed.stream().anyMatch(it -> it.matches(Path.of(file))));
   }
 
   @Test
@@ -218,6 +242,12 @@ final class JavaApiTest {
     assertThat(run.steps())
         .extracting(Counterexample.Step::text)
         .containsExactly("the send fails", "the record is lost");
+  }
+
+  private static List<Element> markedTypes() {
+    return examples.marked().stream()
+        .filter(it -> it.getEnclosingElement().getKind() == ElementKind.PACKAGE)
+        .toList();
   }
 
   private static Stream<String> inText(Pattern pattern) {
