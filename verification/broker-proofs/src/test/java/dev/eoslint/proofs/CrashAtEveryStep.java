@@ -3,6 +3,7 @@ package dev.eoslint.proofs;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Crashes a program at step n of record n, and restarts it, so that every step fails once. */
@@ -65,7 +65,9 @@ final class CrashAtEveryStep {
 
   /** Returns the same for an input that has all records twice. Only the first ones meet a crash. */
   List<String> runPublishedTwice(Broker broker, String name, Program program) {
-    return run(broker, name, program, Stream.concat(records.stream(), records.stream()).toList());
+    List<String> input = new ArrayList<>(records);
+    input.addAll(records);
+    return run(broker, name, program, input);
   }
 
   private void start(Program program, Stage stage, int end) throws Exception {
