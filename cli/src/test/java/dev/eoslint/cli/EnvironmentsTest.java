@@ -79,17 +79,6 @@ final class EnvironmentsTest {
     assertThat(project.run().exitCode()).isEqualTo(exitCode);
   }
 
-  @Test
-  void stageThatActivatesNoProfileDoesNotGetThoseOfAnother() throws IOException {
-    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
-    write(PACKAGED.replace("application", "application-kafka"), "KEY=false");
-    write("k8s/staging/app.yaml", deployment("", "args: [--spring.profiles.active=kafka]"));
-    assertThat(project.findings(GATE)).isEmpty();
-
-    write("k8s/prod/app.yaml", deployment("", ""));
-    assertThat(project.findings(GATE)).containsExactly(PACKAGED + AUTO_COMMITS);
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

@@ -9,6 +9,7 @@ import dev.eoslint.analyzer.config.VariableReads;
 import dev.eoslint.analyzer.config.microprofile.MicroProfileConfig;
 import dev.eoslint.analyzer.config.placeholder.InstanceUniqueNames;
 import dev.eoslint.analyzer.config.spring.AddedProfiles;
+import dev.eoslint.analyzer.config.spring.NamedProfiles;
 import dev.eoslint.analyzer.config.spring.ProfileActivation;
 import dev.eoslint.analyzer.config.spring.SpringEnvironment;
 import dev.eoslint.analyzer.engine.jdk.EnvironmentModel;
@@ -29,7 +30,6 @@ import dev.eoslint.analyzer.source.FileKind;
 import dev.eoslint.analyzer.source.SourceFile;
 import dev.eoslint.analyzer.source.SourceText;
 import dev.eoslint.analyzer.symbols.JavaProject;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,7 +140,8 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     Optional<AddedProfiles> added = new ProfileCalls(project).added();
     SpringEnvironment environment =
         environmentOf(contents, reads -> reads)
-            .withActiveProfiles(added.isPresent() ? activeProfilesIn(contents) : activeProfiles)
+            .withActiveProfiles(
+                added.isPresent() ? activeProfilesIn(contents) : NamedProfiles.of(activeProfiles))
             .with(added.orElse(AddedProfiles.NONE))
             .withDefaults(propertySources.get().documents());
     if (library || hasUnreadFactories()) {
@@ -161,18 +162,17 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
   }
 
   /** Returns the profiles of the deployment. Spring Cloud Kubernetes adds one of its own. */
-  private List<String> activeProfilesIn(List<ConfigFile> files) {
+  private NamedProfiles activeProfilesIn(List<ConfigFile> files) {
     ProfileActivation activation = deployments.activation(unit.main());
     if (!activeProfiles.isEmpty() || activation == ProfileActivation.OPEN) {
-      return activeProfiles;
+      return NamedProfiles.of(activeProfiles);
     }
     SpringEnvironment environment = environmentOf(files, VariableReads::forMeaning);
-    List<String> profiles =
-        new ArrayList<>(activation.profilesIn(environment.properties(Optional.empty())));
-    if (!profiles.isEmpty()
+    NamedProfiles profiles = activation.profilesIn(environment.properties(Optional.empty()));
+    if (profiles.areKnown()
         && modules.dependenciesOf(unit.main()).artifacts().stream()
             .anyMatch(each -> each.contains(":spring-cloud-starter-kubernetes"))) {
-      profiles.add("kubernetes");
+      return profiles.with("kubernetes");
     }
     return profiles;
   }

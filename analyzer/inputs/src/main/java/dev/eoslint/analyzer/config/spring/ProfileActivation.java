@@ -1,7 +1,6 @@
 package dev.eoslint.analyzer.config.spring;
 
 import dev.eoslint.analyzer.model.Environments;
-import dev.eoslint.analyzer.model.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,6 +19,9 @@ public enum ProfileActivation {
   /** The property that activates profiles. */
   public static final String PROPERTY = "spring.profiles.active";
 
+  /** The property that names the profiles to use if none is active. */
+  public static final String DEFAULT_PROPERTY = "spring.profiles.default";
+
   /** Anything else, such as {@code __PROFILE__}, is a token that a pipeline replaces. */
   private static final Pattern NAME = Pattern.compile("(?=.*[a-z])[A-Za-z0-9][\\w.-]*");
 
@@ -28,22 +30,35 @@ public enum ProfileActivation {
     return name.replace('_', '.').equalsIgnoreCase(PROPERTY);
   }
 
-  /** Returns the active profiles, given the properties without any; none if that stays open. */
-  public List<String> profilesIn(SpringProperties base) {
-    Optional<Value> named = base.find(PROPERTY).map(SpringProperty::value);
+  /** Returns the profiles that are named, given the properties without any. */
+  public NamedProfiles profilesIn(SpringProperties base) {
     if (this == OPEN || !base.under(PROPERTY).isEmpty()) {
-      return List.of();
-    } else if (this == COMPLETE && named.isEmpty()) {
-      return List.of("default");
+      return NamedProfiles.UNKNOWN;
     }
-    List<String> profiles =
-        named
-            .flatMap(value -> this == COMPLETE ? value.textByDefault() : value.text())
-            .map(SpringNames::itemsOf)
-            .filter(names -> names.stream().allMatch(NAME.asMatchPredicate()))
-            .orElse(List.of());
+    Optional<SpringProperty> named = base.find(PROPERTY);
+    if (this == COMPLETE && named.isEmpty()) {
+      return new NamedProfiles(List.of(), defaultsIn(base));
+    }
+    List<String> profiles = namesOf(named.stream().toList());
     return this == IF_NAMED && profiles.stream().anyMatch(Environments::isDevelopmentFile)
-        ? List.of()
-        : profiles;
+        ? NamedProfiles.UNKNOWN
+        : NamedProfiles.of(profiles);
+  }
+
+  private List<String> defaultsIn(SpringProperties base) {
+    List<SpringProperty> items =
+        base.find(DEFAULT_PROPERTY).map(List::of).orElseGet(() -> base.under(DEFAULT_PROPERTY));
+    return items.isEmpty() ? List.of("default") : namesOf(items);
+  }
+
+  /** Returns the profiles that these properties list, or none unless all their names are known. */
+  private List<String> namesOf(List<SpringProperty> properties) {
+    List<String> names =
+        properties.stream()
+            .map(SpringProperty::value)
+            .map(value -> this == COMPLETE ? value.textByDefault() : value.text())
+            .flatMap(text -> text.map(SpringNames::itemsOf).orElse(List.of("")).stream())
+            .toList();
+    return names.stream().allMatch(NAME.asMatchPredicate()) ? names : List.of();
   }
 }

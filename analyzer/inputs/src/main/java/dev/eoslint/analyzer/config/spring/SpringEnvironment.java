@@ -48,7 +48,7 @@ public final class SpringEnvironment {
   private final Map<String, List<String>> groups;
   private final boolean complete;
   private final EnvironmentVariables variables;
-  private final List<String> fixedProfiles;
+  private final NamedProfiles fixedProfiles;
   private final AddedProfiles added;
   private final boolean launched;
 
@@ -58,7 +58,7 @@ public final class SpringEnvironment {
       ConfigImports imports,
       boolean complete,
       EnvironmentVariables variables,
-      List<String> fixedProfiles,
+      NamedProfiles fixedProfiles,
       AddedProfiles added,
       boolean launched) {
     this.added = added;
@@ -118,7 +118,7 @@ public final class SpringEnvironment {
         imports,
         complete && environment.complete(),
         environment,
-        List.of(),
+        NamedProfiles.UNKNOWN,
         AddedProfiles.NONE,
         false);
   }
@@ -133,7 +133,7 @@ public final class SpringEnvironment {
   }
 
   private List<String> findProfiles() {
-    if (!fixedProfiles.isEmpty()) {
+    if (fixedProfiles.areKnown()) {
       return List.of();
     }
     Set<String> names = new TreeSet<>();
@@ -184,7 +184,7 @@ public final class SpringEnvironment {
   private SpringProperties view(Optional<String> profile) {
     ActiveProfiles active = active(profile);
     SpringProperties certain = merged(profile, List.of(active), layersOf(active, active));
-    if (fixedProfiles.isEmpty() || !added.areOpen()) {
+    if (!fixedProfiles.areKnown() || !added.areOpen()) {
       return certain;
     }
     List<String> names =
@@ -223,7 +223,7 @@ public final class SpringEnvironment {
 
   /** Returns whether a profile expression holds, if the active profiles are known. */
   public Optional<Boolean> activates(String expression) {
-    return fixedProfiles.isEmpty() || added.areOpen()
+    return !fixedProfiles.areKnown() || added.areOpen()
         ? Optional.empty()
         : Optional.of(ProfileExpression.parse(expression).holds(active(Optional.empty()).names()));
   }
@@ -271,12 +271,12 @@ public final class SpringEnvironment {
   }
 
   /**
-   * Returns this environment with one unnamed view, in which {@code profiles} are active. With an
-   * empty list, each profile keeps its own view.
+   * Returns this environment with one unnamed view, in which {@code profiles} are active. If they
+   * are not known, each profile keeps its own view.
    */
-  public SpringEnvironment withActiveProfiles(List<String> profiles) {
+  public SpringEnvironment withActiveProfiles(NamedProfiles profiles) {
     return new SpringEnvironment(
-        layers, defaults, imports, complete, variables, List.copyOf(profiles), added, launched);
+        layers, defaults, imports, complete, variables, profiles, added, launched);
   }
 
   /** Returns a copy in which the profiles that the application's code adds are active too. */
@@ -319,10 +319,7 @@ public final class SpringEnvironment {
   private ActiveProfiles active(Optional<String> profile) {
     List<String> requested = new ArrayList<>(listedBy(INCLUDE));
     requested.addAll(added.certain());
-    // Boot falls back on the profile "default" only if no other is active.
-    if (added.certain().isEmpty() || !fixedProfiles.equals(List.of("default"))) {
-      requested.addAll(fixedProfiles);
-    }
+    requested.addAll(fixedProfiles.active());
     Optional<String> detected = variables.ofProperty(KUBERNETES_VARIABLE).map(any -> "kubernetes");
     Optional<String> cloudPlatform = detected;
     Optional<Layer> named =
@@ -336,7 +333,19 @@ public final class SpringEnvironment {
     } else if (profile.isPresent()) {
       requested.addAll(SpringNames.itemsOf(profile.get()));
     }
+    if (requested.isEmpty() && !alwaysIncludesProfile()) {
+      requested.addAll(fixedProfiles.defaults());
+    }
     return ActiveProfiles.of(withIncluded(requested, cloudPlatform), cloudPlatform);
+  }
+
+  /** Returns whether a file includes a profile for certain. A placeholder may stand for none. */
+  private boolean alwaysIncludesProfile() {
+    return layers.stream()
+        .map(RankedLayer::layer)
+        .filter(layer -> layer.label().isEmpty())
+        .flatMap(layer -> Layer.texts(layer.document(), INCLUDE).stream())
+        .anyMatch(name -> !name.contains("${"));
   }
 
   /** Returns the profiles in order: the code's, included ones, requested ones with groups. */

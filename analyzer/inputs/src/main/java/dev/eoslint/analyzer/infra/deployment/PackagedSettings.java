@@ -45,7 +45,7 @@ public final class PackagedSettings {
     List<String> active =
         own.stream().anyMatch(file -> Environments.isProduction(file.name()))
             ? List.of()
-            : Stream.of(ProfileActivation.PROPERTY, "spring.profiles.default")
+            : Stream.of(ProfileActivation.PROPERTY, ProfileActivation.DEFAULT_PROPERTY)
                 .flatMap(property -> texts(documents(own, List.of()), property))
                 .toList();
     return documents(own, active);
