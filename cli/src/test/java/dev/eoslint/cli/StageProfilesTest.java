@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The profiles of a stage that activates none while another does. */
+/** The profiles that are active in a stage beside those that it names. */
 final class StageProfilesTest {
   private static final String GATE = "--min-severity=warning";
 
@@ -73,6 +73,49 @@ final class StageProfilesTest {
     write("k8s/prod/app.yaml", deployment("", ""));
 
     assertThat(project.findings(GATE)).containsExactly(ofProfile("default") + AUTO_COMMITS);
+  }
+
+  /** The expectations are those of Spring Boot 3.5.6 with Spring Cloud Kubernetes 3.3.0. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          args: [--spring.profiles.active=prod]; prod
+          args: ["--spring.profiles.active=prod,kubernetes"]; prod
+          args: [--spring.profiles.active=kafka]; kubernetes
+          ''; kubernetes
+          """)
+  void springCloudKubernetesAddsItsProfileBelowTheNamedOnes(String ofContainer, String winner)
+      throws IOException {
+    useSpringCloudKubernetes();
+    for (String profile : List.of("default", "kubernetes", "prod")) {
+      write(ofProfile(profile), "KEY=" + profile.equals(winner));
+    }
+    write(ofProfile("staging"), "KEY=false");
+    write("k8s/staging/app.yaml", deployment("", "args: [--spring.profiles.active=staging]"));
+    write("k8s/prod/app.yaml", deployment("", ofContainer));
+
+    assertThat(project.findings(GATE)).containsExactly(ofProfile(winner) + AUTO_COMMITS);
+  }
+
+  @Test
+  void springCloudKubernetesAddsNoProfileInCompose() throws IOException {
+    useSpringCloudKubernetes();
+    write(PACKAGED, project.read(PACKAGED) + "KEY=true");
+    write(ofProfile("kubernetes"), "KEY=false");
+    write(
+        "compose.prod.yaml",
+        "services:~  rentals: {image: bikes/rentals, environment: [SPRING_PROFILES_ACTIVE=prod]}");
+
+    assertThat(project.findings(GATE)).containsExactly(PACKAGED + AUTO_COMMITS);
+  }
+
+  private void useSpringCloudKubernetes() throws IOException {
+    String pom = SharedLibraryProject.RENTALS + "/pom.xml";
+    String starter =
+        "<dependency><groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-starter-kubernetes-client</artifactId><version>3.3.0</version></dependency>";
+    project.write(pom, project.read(pom).replace("</dependencies>", starter + "</dependencies>"));
   }
 
   private static String ofProfile(String name) {

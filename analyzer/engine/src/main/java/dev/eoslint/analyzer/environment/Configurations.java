@@ -161,7 +161,10 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
                 files, attached(), new StartupProperties(project).over(given), view.apply(reads)));
   }
 
-  /** Returns the profiles of the deployment. Spring Cloud Kubernetes adds one of its own. */
+  /**
+   * Returns the profiles of the deployment. In a pod, Spring Cloud Kubernetes activates one of its
+   * own before Spring Boot reads the others.
+   */
   private NamedProfiles activeProfilesIn(List<ConfigFile> files) {
     ProfileActivation activation = deployments.activation(unit.main());
     if (!activeProfiles.isEmpty() || activation == ProfileActivation.OPEN) {
@@ -171,8 +174,9 @@ public final class Configurations implements ResourceFiles, EnvironmentModel {
     NamedProfiles profiles = activation.profilesIn(environment.properties(Optional.empty()));
     if (profiles.areKnown()
         && modules.dependenciesOf(unit.main()).artifacts().stream()
-            .anyMatch(each -> each.contains(":spring-cloud-starter-kubernetes"))) {
-      return profiles.with("kubernetes");
+            .anyMatch(each -> each.contains(":spring-cloud-starter-kubernetes"))
+        && !deployments.runsInCompose(unit.main())) {
+      return profiles.over("kubernetes");
     }
     return profiles;
   }

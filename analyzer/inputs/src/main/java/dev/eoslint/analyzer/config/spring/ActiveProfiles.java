@@ -14,7 +14,7 @@ import java.util.Set;
  */
 record ActiveProfiles(Set<String> names, Optional<String> cloudPlatform) {
 
-  private static final String DEFAULT_PROFILE = "default";
+  static final String DEFAULT_PROFILE = "default";
 
   /** Returns the active profiles, {@code default} if the list is empty. */
   static ActiveProfiles of(List<String> names, Optional<String> cloudPlatform) {

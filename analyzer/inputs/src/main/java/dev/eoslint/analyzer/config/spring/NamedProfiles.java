@@ -26,8 +26,8 @@ public record NamedProfiles(List<String> active, List<String> defaults) {
     return !active.isEmpty() || !defaults.isEmpty();
   }
 
-  /** Returns a copy in which one more profile is active. */
-  public NamedProfiles with(String profile) {
-    return of(Stream.concat(active.stream(), Stream.of(profile)).toList());
+  /** Returns a copy with one more active profile, below the others. It ends the fallback. */
+  public NamedProfiles over(String profile) {
+    return of(Stream.concat(Stream.of(profile), active.stream()).distinct().toList());
   }
 }

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.config.spring;
 
 import dev.eoslint.analyzer.model.Environments;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -48,17 +49,20 @@ public enum ProfileActivation {
   private List<String> defaultsIn(SpringProperties base) {
     List<SpringProperty> items =
         base.find(DEFAULT_PROPERTY).map(List::of).orElseGet(() -> base.under(DEFAULT_PROPERTY));
-    return items.isEmpty() ? List.of("default") : namesOf(items);
+    return items.isEmpty() ? List.of(ActiveProfiles.DEFAULT_PROFILE) : namesOf(items);
   }
 
   /** Returns the profiles that these properties list, or none unless all their names are known. */
   private List<String> namesOf(List<SpringProperty> properties) {
-    List<String> names =
-        properties.stream()
-            .map(SpringProperty::value)
-            .map(value -> this == COMPLETE ? value.textByDefault() : value.text())
-            .flatMap(text -> text.map(SpringNames::itemsOf).orElse(List.of("")).stream())
-            .toList();
+    List<String> names = new ArrayList<>();
+    for (SpringProperty property : properties) {
+      Optional<String> text =
+          this == COMPLETE ? property.value().textByDefault() : property.value().text();
+      if (text.isEmpty()) {
+        return List.of();
+      }
+      names.addAll(SpringNames.itemsOf(text.get()));
+    }
     return names.stream().allMatch(NAME.asMatchPredicate()) ? names : List.of();
   }
 }

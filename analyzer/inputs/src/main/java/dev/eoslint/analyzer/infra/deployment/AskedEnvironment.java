@@ -95,6 +95,11 @@ public final class AskedEnvironment {
         && ask(List.of(module, file), any -> any.of(module).sources().noneMatch(file::equals));
   }
 
+  /** Returns whether Compose runs a module in production. */
+  public boolean runsInCompose(ApplicationModule module) {
+    return ask(List.of(module), any -> any.of(module).inCompose());
+  }
+
   private boolean ask(List<Object> question, Predicate<DeploymentEnvironment> condition) {
     conditions.putIfAbsent(question, condition);
     return condition.test(environment);

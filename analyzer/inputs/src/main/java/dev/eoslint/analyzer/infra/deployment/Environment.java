@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param name empty if the repository shows no deployment for production
  * @param stage such as {@code staging}; empty if its name holds none
  * @param source the file that defines it; the root if the repository has none
+ * @param inCompose whether Compose runs it in production
  * @param variables its environment variables, and with dots the properties of its command line
  * @param unset the variables that only its other environments have, with the files that name them
  * @param attached its files, from the lowest to the highest precedence
@@ -27,6 +28,7 @@ public record Environment(
     String stage,
     String source,
     List<Deployment> deployments,
+    boolean inCompose,
     Map<String, Value> variables,
     Map<String, Set<String>> unset,
     List<AttachedFile> attached,
@@ -35,7 +37,16 @@ public record Environment(
 
   static final Environment NONE =
       new Environment(
-          "", "", ".", List.of(), Map.of(), Map.of(), List.of(), ProfileActivation.OPEN, List.of());
+          "",
+          "",
+          ".",
+          List.of(),
+          false,
+          Map.of(),
+          Map.of(),
+          List.of(),
+          ProfileActivation.OPEN,
+          List.of());
 
   /** Returns the files of the repository that give it a variable or a file. */
   public Stream<String> sources() {

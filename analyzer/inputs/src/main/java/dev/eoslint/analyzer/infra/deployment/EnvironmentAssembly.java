@@ -47,6 +47,7 @@ record EnvironmentAssembly(
                 target.stage(),
                 target.source(),
                 deployments(module, target, targets),
+                target.inCompose(),
                 variables(module, target),
                 unset(module, target),
                 files(module, target),
@@ -111,7 +112,7 @@ record EnvironmentAssembly(
           .getOrDefault(module, Map.of())
           .forEach((name, values) ->
               deployed.putIfAbsent(name, WorkloadVariables.withoutProof(name, values)));
-    } else if (target.workloads().get(0).platform() != Platform.COMPOSE) {
+    } else if (!target.inCompose()) {
       deployed.put(SpringEnvironment.KUBERNETES_VARIABLE, Value.unknown());
     }
     List<Map<String, Value>> launches = images.launches(module, target, deployed);

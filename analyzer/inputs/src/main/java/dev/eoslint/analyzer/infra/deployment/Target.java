@@ -38,6 +38,11 @@ record Target(
     return new Target(otherName, otherStage, inProduction, workloads, stated);
   }
 
+  /** Returns whether Compose runs the application in production. */
+  boolean inCompose() {
+    return inProduction && workloads.get(0).platform() == Workload.Platform.COMPOSE;
+  }
+
   Target with(List<StatedFile> files) {
     return new Target(name, stage, inProduction, workloads, files);
   }
