@@ -108,7 +108,9 @@ final class AdviceSideEffectsTest {
                 + MARK
                 + " } }");
 
-    assertThat(send.fix()).contains("under the same id each time", "only for the same offset");
+    assertThat(send.fix())
+        .contains(
+            "under the same id each time", "partition and offset", "only if both are the same");
   }
 
   @ParameterizedTest

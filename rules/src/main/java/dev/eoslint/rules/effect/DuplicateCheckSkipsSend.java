@@ -162,7 +162,7 @@ public final class DuplicateCheckSkipsSend implements Rule {
           .withPath(send.path());
     }
     String goal =
-        "Store the outcome when you mark the record; for a known one, skip only the writes and send that outcome, under the same id each time. If readers keep duplicates, also store the offset, and send again only for the same offset.";
+        "Store the outcome when you mark the record; for a known one, skip only the writes and send that outcome, under the same id each time. If readers keep duplicates, also store partition and offset, and send again only if both are the same.";
     return inboxAt(harm, application)
         .map(inbox -> inbox.orElse(goal))
         .orElseGet(() -> SuggestedFix.of(goal))

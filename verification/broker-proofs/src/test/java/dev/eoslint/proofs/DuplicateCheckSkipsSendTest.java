@@ -67,7 +67,7 @@ final class DuplicateCheckSkipsSendTest {
   private static Database till(String name) throws SQLException {
     return new Database(
         name,
-        "create table trip (id varchar primary key, booked_at bigint)",
+        "create table trip (id varchar primary key, booked_at varchar)",
         "create table till (fares int)",
         "insert into till values (0)");
   }

@@ -18,7 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Books a trip once, and sends again only for the offset that has booked it. */
+/** Books a trip once, and sends again only for the partition and offset that has booked it. */
 public final class SameOffset {
 
   private final DataSource database;
@@ -59,7 +59,7 @@ public final class SameOffset {
         }
         producer.beginTransaction();
         for (ConsumerRecord<String, String> record : records) {
-          if (bookOnce(record, step) == record.offset()) {
+          if (bookOnce(record, step).equals(positionOf(record))) {
             step.accept(record.value());
             producer.send(new ProducerRecord<>(to, record.key(), record.value()));
             step.accept(record.value());
@@ -75,8 +75,12 @@ public final class SameOffset {
     }
   }
 
-  /** Returns the offset of the record that has booked the trip. */
-  private long bookOnce(ConsumerRecord<String, String> record, Consumer<String> step)
+  private static String positionOf(ConsumerRecord<String, String> record) {
+    return record.partition() + "@" + record.offset();
+  }
+
+  /** Returns the position of the record that has booked the trip. */
+  private String bookOnce(ConsumerRecord<String, String> record, Consumer<String> step)
       throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement mark =
@@ -87,19 +91,19 @@ public final class SameOffset {
         PreparedStatement book = connection.prepareStatement("update till set fares = fares + 1")) {
       connection.setAutoCommit(false);
       mark.setString(1, record.value());
-      mark.setLong(2, record.offset());
+      mark.setString(2, positionOf(record));
       if (mark.executeUpdate() == 0) {
         known.setString(1, record.value());
         try (ResultSet row = known.executeQuery()) {
           row.next();
-          return row.getLong(1);
+          return row.getString(1);
         }
       }
       step.accept(record.value());
       book.executeUpdate();
       step.accept(record.value());
       connection.commit();
-      return record.offset();
+      return positionOf(record);
     }
   }
 }
