@@ -24,7 +24,7 @@ inputs:
   arguments:
     description: More arguments for 'eoslint check', one per line.
   command:
-    description: An installed eoslint launcher of the same release. Without it, the action builds eoslint with Maven.
+    description: An installed eoslint launcher of the same release. Without it, the action builds eoslint, and downloads a newer Maven for that if it needs one.
 
 outputs:
   exit-code:
