@@ -16,6 +16,20 @@ add_flag() {
   esac
 }
 
+# With 'set-default: false', setup-java leaves the job's Java alone, and names ours only in JAVA_HOME_25_X64 or the like.
+choose_java() {
+  local needed=25 name
+  [[ $("${JAVA_HOME:+$JAVA_HOME/bin/}java" -version 2>&1) =~ version\ \"([0-9]+) ]] &&
+    ((BASH_REMATCH[1] >= needed)) && return
+  for name in ${!JAVA_HOME_*}; do
+    if [[ $name =~ ^JAVA_HOME_([0-9]+)_ ]] && ((BASH_REMATCH[1] >= needed)); then
+      export JAVA_HOME=${!name}
+      return
+    fi
+  done
+}
+
+choose_java
 summary=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
 annotations=$(mktemp "$RUNNER_TEMP/eoslint-XXXXXX")
 arguments=(--format=text "--format=github=$annotations" "--format=markdown=$summary")

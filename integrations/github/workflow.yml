@@ -17,14 +17,17 @@ jobs:
   eoslint:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
+          # The action finds this JDK. Your other steps keep their Java and their Maven settings.
+          set-default: false
+          overwrite-settings: false
       # Kotlin is read from its classes, and a transactional service fails without them. For Kotlin, enable one of:
       # - run: mvn --batch-mode compile
       # - run: ./gradlew classes

@@ -3,7 +3,8 @@ eoslint:
   # Keep this stage: GitLab starts no pipeline for .pre jobs alone, so the job only joins yours.
   # In another stage, it could get a pipeline without your tests, and that would allow the merge.
   stage: .pre
-  image: eclipse-temurin:25
+  # Unlike eclipse-temurin, this image has curl and Git.
+  image: maven:3-eclipse-temurin-25
   variables:
     EOSLINT_JAR_URL: https://YOUR-MAVEN-REPOSITORY/dev/eoslint/eoslint-cli/VERSION/eoslint-cli-VERSION-all.jar
     EOSLINT_LAYOUT: terminal
