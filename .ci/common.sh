@@ -89,8 +89,20 @@ maven_here() (
 
 # test_modules MODULES ARGUMENT...: runs all their tests, also the slow ones, on the built product.
 test_modules() {
-  "$home/.ci/build"
+  "$home/.ci/build" || return
   maven_here -Dquick -Dfull -DfailIfNoTests --fail-at-end --projects "$@" test
+}
+
+# test_with_fresh_seed PROPERTIES MODULES ARGUMENT...: test_modules, with one seed in each of these properties.
+# A fresh one keeps the analyzer from being fitted to one batch. SEED repeats an earlier one.
+test_with_fresh_seed() {
+  local seed=${SEED:-$((RANDOM * 32768 + RANDOM))} property options=()
+  local repeat="To repeat this run: SEED=$seed .ci/run ${0##*/}"
+  for property in $1; do
+    options+=("-D$property=$seed")
+  done
+  step "$repeat"
+  test_modules "${@:2}" "${options[@]}" || fail "a test has failed. $repeat"
 }
 
 # The proofs of other modules use the broker of verification/broker-proofs, which has only a jar of tests.

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Run it longer with {@code -Dedits=2000}, and on other edits with {@code -Dseed=7}. */
+/** Run it longer with {@code -Dedits=2000}, and on other edits with {@code -Dedits.seed=7}. */
 @Tag("sweep")
 class RandomEditsTest {
 
   private static final int EDITS = Integer.getInteger("edits", 80);
   private static final Pattern WORD = Pattern.compile("[\\w.-]+");
 
-  private final Random random = new Random(Long.getLong("seed", 1));
+  private final Random random = new Random(Long.getLong("edits.seed", 1));
 
   @Test
   void aSessionGivesTheResultOfAFreshRunAfterEveryEdit(@TempDir Path folder) throws IOException {

@@ -29,6 +29,18 @@ class GoalsTest {
     assertGoals(Long.getLong("oracle.seed", 1), Integer.getInteger("oracle.programs", 160));
   }
 
+  /** Chance can decide whether a batch meets a share, but this goal holds for any seed. */
+  @Test
+  @Tag("slow")
+  void noPipelineOfAnotherBatchHasTooStrongAVerdict() throws IOException {
+    Figures figures = figures(Long.getLong("verdicts.seed", 2), 80);
+
+    assertThat(figures.where(Comparison::tooStrong).comparisons())
+        .map(Comparison::describe)
+        .as(figures.table())
+        .isEmpty();
+  }
+
   private static Figures figures(long seed, int count) throws IOException {
     List<Comparison> compared = COMPARED_BY_SEED.computeIfAbsent(seed, key -> new ArrayList<>());
     if (compared.size() < count) {
