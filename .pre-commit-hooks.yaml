@@ -3,7 +3,7 @@
   name: eoslint
   description: Checks Kafka delivery guarantees. Builds eoslint on first use, with a JDK and Maven.
   language: script
-  entry: eoslint check --layout=terminal
+  entry: eoslint check --layout=log
   pass_filenames: false
   always_run: true
   stages: [pre-commit, pre-merge-commit, pre-push, manual]
@@ -13,7 +13,7 @@
   name: eoslint
   description: Checks Kafka delivery guarantees with the eoslint on the PATH.
   language: system
-  entry: eoslint check --layout=terminal
+  entry: eoslint check --layout=log
   pass_filenames: false
   always_run: true
   stages: [pre-commit, pre-merge-commit, pre-push, manual]

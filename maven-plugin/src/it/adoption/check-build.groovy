@@ -78,7 +78,7 @@ git 'commit', '-qam', 'Run three replicas'
 replace 'src/main/java/com/shelfwise/orders/Orders.java', '"orders-tx"', '"orders-tx-" + System.getenv("HOSTNAME")'
 def fixed = check([], ['eoslint:baseline', '-Deoslint.baseline.prune'])
 assert fixed.exitCode == 0 && fixed.rules == []
-assert fixed.log =~ /\[WARNING] .+baseline\.jsonl:\[2,1] Stale baseline entry/
+assert fixed.log.contains('The baseline has 1 entry to prune.')
 assert fixed.log.contains('1 entry (0 added, 1 removed)')
 
 // That entry was for an info. The stale entry of a warning fails even a check that looks for no infos.

@@ -10,6 +10,7 @@ assert log.contains('BUILD SUCCESS')
 
 def byDefault = new File(basedir, 'default.log').text
 assert byDefault =~ /(?m)^\[ERROR] \Q${source}\E:\[8,\d+] .*syntax error.*$/
+assert byDefault.count('syntax error') == 1
 assert byDefault.contains('Part of the project was not checked')
 
 def sarif = new JsonSlurper().parse(new File(basedir, 'target/eoslint/eoslint.sarif'))

@@ -9,14 +9,14 @@ def report = root.resolve('target/eoslint/eoslint.sarif')
 assert log =~ /(?m)^\[ERROR] \Q${relay}\E:\[27,31] warning: hardcoded-transactional-id: .+$/
 assert log =~ /(?m)hardcoded-transactional-id: .+\R {10}why: /
 assert log =~ /(?m)^ {10}fix: .{1,133}$/
-assert log =~ /(?m)^\[INFO] Analyzed \d+ files in .+ s\. Checked 1 producer.*\.\R\[INFO] 1 (warning|error)\. To learn more: .+$/
-assert log =~ /(?m)^\[INFO] .*Report: \Q${report}\E$/
+assert log =~ /(?m)^\[INFO] Main checks: .*transactional-id 1 failed.*\.\R\[INFO] 1 (warning|error)\./
+assert log.contains("and in the report '$report'")
 
 // A failure of the build, not an error of the plugin.
 assert log =~ /eoslint found 1 (warning|error), and 'failOn' is 'warning'\.\R.*The findings are listed above/
 assert log.contains('mvn eoslint:why -Deoslint.at=src/main/java/com/shelfwise/pricing/PriceRelay.java:27')
 assert log.contains('// eoslint:ignore[hardcoded-transactional-id] REASON')
-assert log.contains('fail only on new ones: mvn eoslint:baseline')
+assert log.count('To accept') == 1
 assert log.contains('MojoFailureException')
 
 // The goal runs after the jar was made.

@@ -7,7 +7,7 @@ settings.text = new File(basedir.parentFile, 'interpolated-settings.xml').text
 def build = { String... options ->
   assert new File(basedir, 'relay/target').deleteDir()
   def line = ["${System.getProperty('maven.home')}/bin/mvn${File.separator == '/' ? '' : '.cmd'}", '-B', '-nsu', 'process-resources',
-              '-gs', settings, "-Dmaven.repo.local=$localRepositoryPath", *options]
+              '-Dorg.slf4j.simpleLogger.log.dev.eoslint=debug', '-gs', settings, "-Dmaven.repo.local=$localRepositoryPath", *options]
   def builder = new ProcessBuilder(line*.toString()).directory(basedir).redirectErrorStream(true)
   builder.environment().remove('EOSLINT_CACHE')
   builder.environment().MAVEN_OPTS = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -De=jvm'

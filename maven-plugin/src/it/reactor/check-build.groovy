@@ -13,10 +13,11 @@ def parallel = log('parallel.log')
 assert parallel =~ readerLine
 assert parallel =~ writerLine
 assert parallel.count(reader) == 1 && parallel.count(writer) == 1
-assert parallel.count('Analyzed ') == 1
+assert parallel.count('Main checks: ') == 1
 assert parallel.contains('on project occupancy: eoslint found 1 warning, 2 infos, and')
 assert parallel.contains('on project reservation: eoslint found 1 warning, and')
-// The last two are infos.
+// The last two are infos, which the log only counts.
+assert !parallel.contains('commit-before-processing')
 def ofReader = ['transactional-topic-read-uncommitted', 'failure-skipped-then-committed', 'commit-before-processing']
 assert rules('parallel.sarif') == ofReader + ['hardcoded-transactional-id']
 

@@ -4,7 +4,7 @@ def sarif = new File(basedir, 'target/eoslint/eoslint.sarif')
 def verify = { String... options ->
   assert new File(basedir, 'target').deleteDir()
   // With the repositories that the invoker gives its own builds.
-  def line = ["${System.getProperty('maven.home')}/bin/mvn${File.separator == '/' ? '' : '.cmd'}", '-B', '-nsu', 'verify',
+  def line = ["${System.getProperty('maven.home')}/bin/mvn${File.separator == '/' ? '' : '.cmd'}", '-B', '-nsu', 'verify', '-Deoslint.showInfos',
               '-gs', new File(basedir.parentFile, 'interpolated-settings.xml'), "-Dmaven.repo.local=$localRepositoryPath", *options]
   def builder = new ProcessBuilder(line*.toString()).directory(basedir).redirectErrorStream(true)
   builder.environment().keySet().removeAll(['EOSLINT_CACHE', 'CI', 'TF_BUILD', 'JENKINS_URL', 'TEAMCITY_VERSION', 'bamboo_buildKey'])

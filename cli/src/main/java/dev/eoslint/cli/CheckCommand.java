@@ -47,7 +47,7 @@ final class CheckCommand implements Command {
   static final Option SHOW_INFOS =
       Usage.flag(
           "show-infos",
-          "List all infos in the terminal's layout, not only the first few of each rule.");
+          "List all infos, and in the layout 'log' all else that does not fail the run.");
 
   private static final Option CHANGED_SINCE =
       Usage.option(
@@ -140,13 +140,22 @@ final class CheckCommand implements Command {
     if (earlier.isEmpty()) {
       run.store(
           USAGE.name(), output.endWith(run.record(() -> check(arguments, choices, output, run))));
-    } else if (!arguments.has(QUIET)) {
+    } else if (!arguments.has(QUIET) && !view(arguments).isBrief(surroundings.layout())) {
       OutputStream err = surroundings.forProse(surroundings.err());
       err.write(("note: " + ResultCache.REUSED + "\n").getBytes(StandardCharsets.UTF_8));
       err.flush();
     }
     output.deliver();
     return output.exitCode();
+  }
+
+  private static ReportWriter.View view(Arguments arguments) {
+    return new ReportWriter.View(
+        arguments.has(SHOW_GAPS),
+        arguments.has(SHOW_INFOS),
+        arguments.has(QUIET),
+        arguments.has(RunDetails.VERBOSE),
+        arguments.has(STATISTICS));
   }
 
   private ResultCache cache(Arguments arguments) {
@@ -178,7 +187,9 @@ final class CheckCommand implements Command {
     LintResult result;
     OutputStream forProgress = quiet ? OutputStream.nullOutputStream() : surroundings.err();
     try (ProgressLine progress =
-        ProgressLine.start(surroundings.writingTo(surroundings.out(), forProgress))) {
+        ProgressLine.start(
+            surroundings.writingTo(surroundings.out(), forProgress),
+            view(arguments).isBrief(surroundings.layout()))) {
       result =
           new Checker(linter.get(), request)
               .withProgress(progress.listener())
@@ -203,12 +214,7 @@ final class CheckCommand implements Command {
             buffered,
             colors.style(surroundings),
             Duration.ofNanos(System.nanoTime() - start),
-            new ReportWriter.View(
-                arguments.has(SHOW_GAPS),
-                arguments.has(SHOW_INFOS),
-                quiet,
-                arguments.has(RunDetails.VERBOSE),
-                arguments.has(STATISTICS)));
+            view(arguments));
     for (FormatChoice<ReportFormat> choice : choices) {
       if (choice.file().isPresent()) {
         writer.render(result, choice.format(), output.nextFile());

@@ -38,7 +38,7 @@ enum ColorChoice {
       return ConsoleStyle.PLAIN;
     }
     boolean dumb = surroundings.value(Variable.TERM).equals("dumb");
-    boolean frames = surroundings.terminal() || surroundings.layout() == Layout.TERMINAL;
+    boolean frames = surroundings.terminal() || surroundings.layout().hasFrames();
     ConsoleStyle colorless = frames ? ConsoleStyle.FRAMES : ConsoleStyle.PLAIN;
     return switch (this) {
       case ALWAYS -> ConsoleStyle.COLORED_FRAMES;

@@ -10,20 +10,22 @@ import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.Linter;
 import dev.eoslint.analyzer.lint.SettingsException;
+import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.source.ClassPathRecord;
 import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.analyzer.source.path.DirectFileAccess;
 import dev.eoslint.reports.BuildFailure;
+import dev.eoslint.reports.BuildSummary;
 import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
+import dev.eoslint.reports.FailureCauses;
 import dev.eoslint.reports.ReportFiles;
 import dev.eoslint.reports.ReportFormat;
 import dev.eoslint.reports.ReportNotWritable;
 import dev.eoslint.reports.ReportOptions;
 import dev.eoslint.reports.RunProgress;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +34,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The task {@code eoslintCheck}. */
@@ -78,14 +82,18 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
       status.stop();
     }
     LintSettings settings = request.settings();
-    for (String line : progress.afterword(settings.minimumSeverity())) {
-      surroundings.err().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    if (!isBrief()) {
+      surroundings.tell(progress.afterword(settings.minimumSeverity()));
     }
     new RunDetails(build.arguments(), surroundings).ofVersions(result);
     PrintedFindings log =
         new PrintedFindings(values.path("request").resolveSibling("printed.txt"), result.root());
     console(settings, Duration.ofNanos(System.nanoTime() - start))
         .write(result, surroundings.out(), finding -> log.add(ReportFormat.TEXT, finding));
+    BuildSummary summary = new BuildSummary(result, Commands.GRADLE);
+    if (isBrief() && (log.addSummary() || !summary.hasNothingToTell())) {
+      surroundings.tell(summary.lines());
+    }
     ReportOptions options =
         new ReportOptions(
             ToolVersion.number(),
@@ -94,10 +102,7 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
             Commands.GRADLE);
     for (ReportFormat format : printed) {
       // The annotations of a build add up, while any other format is a document of its own.
-      LintResult shown =
-          format == ReportFormat.GITHUB
-              ? result.restrictedTo(part -> log.add(format, part), site -> true)
-              : result;
+      LintResult shown = format == ReportFormat.GITHUB ? notYetAnnotated(result, log) : result;
       format.report(options).write(shown, surroundings.out());
     }
     log.save();
@@ -121,6 +126,21 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
       Files.writeString(values.path("state"), state(inputs, files));
     }
     return failure;
+  }
+
+  /** Returns whether the log lists only what fails the build. */
+  private boolean isBrief() {
+    return Stream.of("verbose", "showInfos", "showGaps").noneMatch(values::isOn);
+  }
+
+  /** Keeps the findings that fail this check, and that no earlier one has annotated. */
+  private static LintResult notYetAnnotated(LintResult result, PrintedFindings log) {
+    Set<Finding> failing =
+        FailureCauses.of(result).findings().stream()
+            .flatMap(finding -> finding.unfolded().stream())
+            .collect(Collectors.toSet());
+    return result.restrictedTo(
+        part -> failing.contains(part) && log.add(ReportFormat.GITHUB, part), site -> true);
   }
 
   /** Returns whether the last check passed on the same inputs, and its reports are still there. */
@@ -211,7 +231,9 @@ record GradleCheck(GradleValues values, Supplier<Linter> linter, Surroundings su
                 surroundings.err(),
                 Optional.of(elapsed))
             .forGradle();
-    if (values.isOn("verbose")) {
+    if (isBrief()) {
+      return report.onlyFailures();
+    } else if (values.isOn("verbose")) {
       report = report.verbose();
     }
     if (values.isOn("showInfos")) {

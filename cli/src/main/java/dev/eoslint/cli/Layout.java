@@ -10,8 +10,12 @@ import org.apache.commons.cli.Option;
 enum Layout {
   /** As {@link #TERMINAL} at a terminal or with forced colors, and as {@link #LINE} elsewhere. */
   AUTO,
-  /** Short lines with the source, also in the log of a CI job or a Git hook. */
+  /** Short lines with the source, also in a pipe. */
   TERMINAL,
+  /**
+   * For a CI job or a Git hook: what fails the run as in {@link #TERMINAL}, and a short summary.
+   */
+  LOG,
   /** One line per finding, also at a terminal. */
   LINE;
 
@@ -19,8 +23,9 @@ enum Layout {
       Usage.option(
           "layout",
           "NAME",
-          "terminal (short lines with the source, also for a log), line (one line per finding) or"
-              + " auto (line in a pipe). Default: EOSLINT_LAYOUT, or else auto.");
+          "terminal (short lines with the source), log (only what fails, and a summary of up to three"
+              + " lines), line (one line per finding) or auto (line in a pipe). Default:"
+              + " EOSLINT_LAYOUT, or else auto.");
 
   /**
    * Returns the layout that the user asks for. The last option wins, so that the {@code args} of a
@@ -37,6 +42,11 @@ enum Layout {
     return arguments.has(OPTION) || !surroundings.has(variable)
         ? layout
         : read(variable.name(), surroundings.value(variable));
+  }
+
+  /** Returns whether it has short lines with the source, wherever they go. */
+  boolean hasFrames() {
+    return this == TERMINAL || this == LOG;
   }
 
   private static Layout read(String source, String word) throws UsageException {

@@ -15,6 +15,8 @@ import java.util.TreeSet;
 /** The findings that the checks of one Gradle build have printed, which they pass on in a file. */
 @DirectFileAccess("The file changes what is printed, and no result.")
 final class PrintedFindings {
+  private static final String SUMMARY = "summary";
+
   private final Path file;
   private final Path root;
   private final Set<String> earlier;
@@ -32,6 +34,11 @@ final class PrintedFindings {
     List<String> keys = finding.unfolded().stream().map(part -> key(format, part)).toList();
     all.addAll(keys);
     return !earlier.containsAll(keys);
+  }
+
+  /** Notes that a check has a summary, and returns whether it is the first of the build. */
+  boolean addSummary() {
+    return all.add(SUMMARY);
   }
 
   void save() throws IOException {

@@ -20,9 +20,13 @@ final class ProgressLine implements AutoCloseable {
   private static final Duration DELAY_IN_LOG = Duration.ofSeconds(10);
   private static final Duration INTERVAL_IN_LOG = Duration.ofSeconds(30);
 
+  /** Some CI servers end a job that has printed nothing for ten minutes. */
+  private static final Duration SILENCE_IN_BRIEF_LOG = Duration.ofMinutes(5);
+
   private static final int USUAL_COLUMNS = 80;
 
   private final PrintWriter err;
+  private final boolean brief;
   private final boolean redraws;
   private final int columns;
   private final RunProgress progress;
@@ -31,21 +35,30 @@ final class ProgressLine implements AutoCloseable {
   private int width;
   private boolean closed;
 
-  ProgressLine(Surroundings surroundings) {
+  /** Takes whether the log is brief. Such a log gets a line only after minutes of silence. */
+  ProgressLine(Surroundings surroundings, boolean brief) {
+    this.brief = brief;
     this.err = new PrintWriter(surroundings.err(), false, StandardCharsets.UTF_8);
     // Some CI systems allocate a terminal, but their logs keep every redraw.
     this.redraws =
-        surroundings.terminal()
+        !brief
+            && surroundings.terminal()
             && !surroundings.has(Variable.CI)
             && !"dumb".equals(surroundings.value(Variable.TERM));
     this.columns = surroundings.columns().orElse(USUAL_COLUMNS);
     this.progress = new RunProgress(surroundings.nanoTime());
-    this.due = redraws ? DELAY : DELAY_IN_LOG;
+    Duration delayInLog = brief ? SILENCE_IN_BRIEF_LOG : DELAY_IN_LOG;
+    this.due = redraws ? DELAY : delayInLog;
   }
 
   /** Returns a line that keeps showing the progress until it is closed. */
   static ProgressLine start(Surroundings surroundings) {
-    ProgressLine line = new ProgressLine(surroundings);
+    return start(surroundings, /* brief= */ false);
+  }
+
+  /** Returns the same for a log that may be brief. */
+  static ProgressLine start(Surroundings surroundings, boolean brief) {
+    ProgressLine line = new ProgressLine(surroundings, brief);
     TimerTask redraw =
         new TimerTask() {
           @Override
@@ -75,16 +88,18 @@ final class ProgressLine implements AutoCloseable {
       width = Math.max(width, shown.length());
       err.append('\r').append(shown).append(" ".repeat(width - shown.length())).flush();
     } else {
-      due = elapsed.plus(INTERVAL_IN_LOG);
+      due = elapsed.plus(brief ? SILENCE_IN_BRIEF_LOG : INTERVAL_IN_LOG);
       err.append(text).append('\n').flush();
     }
   }
 
-  /** Erases the line and, after a long run, tells where the time has gone. */
+  /** Erases the line and, after a long run, tells all but a brief log where the time has gone. */
   synchronized void finish(Severity minimumSeverity) {
     close();
-    progress.afterword(minimumSeverity).forEach(line -> err.append(line).append('\n'));
-    err.flush();
+    if (!brief) {
+      progress.afterword(minimumSeverity).forEach(line -> err.append(line).append('\n'));
+      err.flush();
+    }
   }
 
   @Override

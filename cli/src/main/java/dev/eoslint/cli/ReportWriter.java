@@ -1,6 +1,10 @@
 package dev.eoslint.cli;
 
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
+import dev.eoslint.reports.BuildFailure;
+import dev.eoslint.reports.BuildSummary;
+import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.ConsoleReport;
 import dev.eoslint.reports.ConsoleStyle;
 import dev.eoslint.reports.ReportFormat;
@@ -23,7 +27,15 @@ final class ReportWriter {
 
   /** What the console shows; each is an option of {@link CheckCommand}. */
   record View(
-      boolean listGaps, boolean listInfos, boolean quiet, boolean verbose, boolean statistics) {}
+      boolean listGaps, boolean listInfos, boolean quiet, boolean verbose, boolean statistics) {
+
+    /**
+     * Returns whether only what fails is listed: in a log, unless an option asks for another view.
+     */
+    boolean isBrief(Layout layout) {
+      return layout == Layout.LOG && !(listGaps || listInfos || verbose || statistics);
+    }
+  }
 
   /**
    * Creates a writer.
@@ -71,6 +83,20 @@ final class ReportWriter {
             textOnOutput && !view.statistics()
                 ? surroundings.forProse(surroundings.out())
                 : OutputStream.nullOutputStream());
+    if (view.isBrief(surroundings.layout())) {
+      printClosingLines(result, textOnOutput);
+    }
+  }
+
+  /** Prints the lines that end a log. They stay whole, however narrow it is. */
+  private void printClosingLines(LintResult result, boolean findingsAreAbove) throws IOException {
+    if (!view.quiet()) {
+      surroundings.tell(new BuildSummary(result, Commands.COMMAND_LINE).lines());
+    }
+    if (findingsAreAbove || result.verdict() != Gate.Verdict.FINDINGS) {
+      surroundings.tell(
+          BuildFailure.inCommand(result, surroundings.workingFolder()).message().stream().toList());
+    }
   }
 
   private ConsoleReport console(LintResult result) {
@@ -80,7 +106,9 @@ final class ReportWriter {
             surroundings.workingFolder(),
             surroundings.forProse(surroundings.err()),
             Optional.of(elapsed));
-    if (view.quiet()) {
+    if (view.isBrief(surroundings.layout())) {
+      return report.onlyFailures();
+    } else if (view.quiet()) {
       report = report.quiet();
     } else if (view.verbose()) {
       report = report.verbose();

@@ -2,8 +2,10 @@ package dev.eoslint.cli;
 
 import dev.eoslint.reports.WrappingStream;
 import java.io.File;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,13 +114,21 @@ record Surroundings(
     if (columns.matches("[1-9]\\d{1,3}")) {
       return OptionalInt.of(Math.max(Integer.parseInt(columns), NARROWEST));
     }
-    return layout == Layout.TERMINAL ? OptionalInt.of(COLUMNS_OF_LOG) : OptionalInt.empty();
+    return layout.hasFrames() ? OptionalInt.of(COLUMNS_OF_LOG) : OptionalInt.empty();
   }
 
   /** Returns {@code stream} for whole lines of text, which are fitted to the terminal. */
   OutputStream forProse(OutputStream stream) {
     OptionalInt columns = columns();
     return columns.isPresent() ? new WrappingStream(stream, columns.getAsInt()) : stream;
+  }
+
+  /** Writes lines to standard error, each of them whole. */
+  void tell(List<String> lines) throws IOException {
+    for (String line : lines) {
+      err.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+    err.flush();
   }
 
   Surroundings with(Layout other) {

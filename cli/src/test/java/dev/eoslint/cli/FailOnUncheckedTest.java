@@ -70,12 +70,12 @@ final class FailOnUncheckedTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"github, '::[a-z]+ file='", "junit, 'file=\"'", "markdown, '\\* at `'"})
-  void placeHasOneEntryAndNoneOnceItIsAccepted(String format, String lead) {
+  @CsvSource({"github, '::[a-z]+ file=', 0", "junit, 'file=\"', 1", "markdown, '\\* at `', 1"})
+  void placeHasOneEntryAndNoneOnceItIsAccepted(String format, String lead, int whilePassing) {
     Pattern entry = Pattern.compile(lead + FILE);
     String asked = "--format=" + format;
 
-    assertThat(entry.matcher(project.run(asked).out()).results()).hasSize(1);
+    assertThat(entry.matcher(project.run(asked).out()).results()).hasSize(whilePassing);
     assertThat(entry.matcher(project.run(asked, OPTION).out()).results()).hasSize(1);
     project.run("baseline", OPTION);
     assertThat(project.run(asked, OPTION).out()).doesNotContainPattern(entry);

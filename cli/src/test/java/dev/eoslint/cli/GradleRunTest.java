@@ -45,9 +45,9 @@ final class GradleRunTest {
   void failsOnFindingsAndWritesTheReports() throws IOException {
     assertThat(run("check", "formats=gitlab").orElseThrow())
         .startsWith("eoslint found 1 warning")
-        .contains("gradle eoslintWhy --at=src/", "// eoslint:ignore[" + ScratchProject.HARDCODED)
-        .endsWith("gradle eoslintBaseline");
-    assertThat(printed()).contains("gradle eoslintExplain --rule=" + ScratchProject.HARDCODED);
+        .contains("gradle eoslintWhy --at=src/")
+        .endsWith("// eoslint:ignore[" + ScratchProject.HARDCODED + "] REASON");
+    assertThat(printed()).contains("warning [" + ScratchProject.HARDCODED + "]");
     assertThat(outside.resolve("eoslint.sarif")).content().contains(ScratchProject.HARDCODED);
     assertThat(outside.resolve("reports/eoslint-gitlab.json")).isRegularFile();
     assertThat(run("up-to-date", "formats=gitlab")).isPresent();
@@ -69,7 +69,10 @@ final class GradleRunTest {
     assertThat(run("check")).isEmpty();
     assertThat(printed()).contains("transactional-id 1 not checked");
     assertThat(run("up-to-date", "failOnUnchecked=true")).isPresent();
-    assertThat(run("check", "failOnUnchecked=true").orElseThrow()).contains("not-checked");
+    assertThat(run("check", "failOnUnchecked=true")).isPresent();
+    assertThat(printed())
+        .contains("error [not-checked]")
+        .containsOnlyOnce("eoslint:ignore[not-checked]");
   }
 
   @Test
@@ -103,6 +106,26 @@ final class GradleRunTest {
   }
 
   @Test
+  void laterCheckOfABuildPrintsAndAnnotatesWhatAnEarlierOneHasLetPass() throws IOException {
+    assertThat(run("check", "formats=github", PASSING)).isEmpty();
+    assertThat(printed()).doesNotContain(ScratchProject.HARDCODED);
+    assertThat(runInSameBuild("check", "formats=github")).isPresent();
+
+    assertThat(printed()).contains("warning [" + ScratchProject.HARDCODED + "]", "::warning ");
+  }
+
+  @Test
+  void laterCheckOfABuildWithNothingToTellPrintsNothing() throws IOException {
+    project.write(ScratchProject.RELAY, "class Relay {}");
+    assertThat(run("check")).isEmpty();
+    assertThat(printed()).isNotEmpty();
+
+    output.reset();
+    assertThat(runInSameBuild("check")).isEmpty();
+    assertThat(printed()).isEmpty();
+  }
+
+  @Test
   void checkOfSomeSubprojectsReportsOnThemWithTheSettingsOfTheWhole() throws IOException {
     project.write("tools/src/main/java/Tool.java", "class Tool {}");
     project.write("orders/.eoslint.yml", "failOn: never\n");
@@ -115,7 +138,7 @@ final class GradleRunTest {
   }
 
   @Test
-  void logShowsTheFirstInfosOfARuleUnlessAllAreAskedFor() throws IOException {
+  void logOnlyCountsInfosUnlessTheyAreAskedFor() throws IOException {
     project.write(".eoslint.yml", "rules:\n  " + ScratchProject.HARDCODED + ": info\n");
     for (String name : List.of("Stock", "Returns", "Billing")) {
       project.write(
@@ -125,13 +148,18 @@ final class GradleRunTest {
     String header = "info [" + ScratchProject.HARDCODED + "]";
 
     assertThat(run("check")).isEmpty();
-    assertThat(printed().lines()).filteredOn(line -> line.endsWith(header)).hasSize(3);
-    assertThat(printed())
-        .contains("Not shown: 1 more info (", "'gradle eoslintCheck --show-infos'");
+    assertThat(printed().lines())
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("Main checks: "),
+            line ->
+                assertThat(line)
+                    .startsWith("4 infos.")
+                    .contains("'gradle eoslintCheck --show-infos'"));
 
     output.reset();
     assertThat(run("check", "showInfos=true")).isEmpty();
     assertThat(printed().lines()).filteredOn(line -> line.endsWith(header)).hasSize(4);
+    assertThat(printed()).contains("gradle eoslintExplain --rule=" + ScratchProject.HARDCODED);
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Problem;
+import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.cli.Call.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,12 +14,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The terminal's layout in a log, and how many infos it shows. */
+/** The layouts outside a terminal, and how many infos they show. */
 final class LayoutTest {
 
   private static final String TERMINAL = "--layout=terminal";
+  private static final String LOG = "--layout=log";
   private static final String VARIABLE = "EOSLINT_LAYOUT";
   private static final Problem PROBLEM =
       Problem.at(new Site("Relay.java", 2, 3, 2, 9), "The sample is wrong.");
@@ -73,7 +76,7 @@ final class LayoutTest {
 
     assertThat(variable.exitCode()).isEqualTo(2);
     assertThat(variable.err())
-        .contains("'wide' is not a value of EOSLINT_LAYOUT.", "auto, terminal, line");
+        .contains("'wide' is not a value of EOSLINT_LAYOUT.", "auto, terminal, log, line");
     assertThat(reporting(PROBLEM).run("--layout=lines").err())
         .contains("of --layout. Did you mean 'line'?");
   }
@@ -100,13 +103,7 @@ final class LayoutTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "--show-infos",
-        "--fail-on=info",
-        "--layout=auto",
-        "--format=json",
-        "--format=github"
-      })
+      strings = {"--show-infos", "--fail-on=info", "--layout=auto", "--verbose", "--format=json"})
   void allInfosAreListedOnRequestWhereTheyFailTheRunAndForMachines(String option)
       throws IOException {
     assertThat(fivePlaces("info").run(TERMINAL, option).out())
@@ -120,6 +117,39 @@ final class LayoutTest {
     assertThat(fivePlaces(severity).run(TERMINAL, "--fail-on=never").out())
         .contains("Place 1 ", "Place 4 ", "Place 5 ")
         .doesNotContain("Not shown");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"info, warning, 5 infos", "warning, error, 5 warnings", "error, never, 5 errors"})
+  void logOfAPassingRunOnlyCountsInLinesThatStayWhole(String severity, String failOn, String count)
+      throws IOException {
+    Outcome outcome = fivePlaces(severity).with("COLUMNS", "50").run(LOG, "--fail-on=" + failOn);
+
+    assertThat(outcome.out()).isEmpty();
+    assertThat(outcome.err().lines())
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("Main checks: "),
+            line -> assertThat(line).startsWith(count).endsWith("run with --show-infos."));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--show-infos", "--verbose", "--fail-on=info"})
+  void logListsInfosOnRequestAndWhereTheyFail(String option) throws IOException {
+    assertThat(fivePlaces("info").run(LOG, option).out()).contains("Place 1 ", "Place 5 ");
+  }
+
+  @Test
+  void logOfAFailingRunHasNoInfosAndOneWayToAccept() {
+    Problem info =
+        Problem.at(new Site("Relay.java", 2, 10, 2, 11), "It is odd.").withSeverity(Severity.INFO);
+    Outcome outcome =
+        Call.in(shop.path()).with(new SampleRule(() -> List.of(PROBLEM, info))).run(LOG);
+
+    assertThat(outcome.exitCode()).isEqualTo(1);
+    assertThat(outcome.out()).contains("2 |   String a;").doesNotContain("It is odd.");
+    assertThat(outcome.err())
+        .contains("1 warning, 1 info.", "// eoslint:ignore[sample-rule]")
+        .containsOnlyOnce("To accept");
   }
 
   private Call fivePlaces(String severity) throws IOException {

@@ -3,6 +3,7 @@ package dev.eoslint.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Severity;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -56,8 +57,19 @@ final class ProgressLineTest {
     assertThat(output(true, Map.of("TERM", "dumb"), seconds)).isEqualTo(LOG);
   }
 
-  /** Draws at 1 and 2 seconds, then with one module done at {@code seconds}, and after the end. */
+  @Test
+  void briefLogGetsALineOnlyEveryFiveMinutesAndNoAfterword() {
+    assertThat(output(true, /* brief= */ true, Map.of(), 10, 299, 300, 599))
+        .isEqualTo("Analyzing (300 s): 1/3 modules done, now at Orders.on in 'orders'\n");
+  }
+
   private static String output(boolean terminal, Map<String, String> environment, int... seconds) {
+    return output(terminal, /* brief= */ false, environment, seconds);
+  }
+
+  /** Draws at 1 and 2 seconds, then with one module done at {@code seconds}, and after the end. */
+  private static String output(
+      boolean terminal, boolean brief, Map<String, String> environment, int... seconds) {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     AtomicLong clock = new AtomicLong();
     ProgressLine line =
@@ -70,7 +82,8 @@ final class ProgressLineTest {
                 Path.of(""),
                 terminal,
                 Layout.AUTO,
-                clock::get));
+                clock::get),
+            brief);
     IntConsumer drawAt =
         second -> {
           clock.set(Duration.ofSeconds(second).toNanos());
@@ -80,8 +93,13 @@ final class ProgressLineTest {
       IntStream.of(1, 2).forEach(drawAt);
       line.listener().modulesScheduled(3);
       line.listener().inModule("billing").moduleAnalyzed();
-      var _ = line.listener().inModule("orders").begin("Orders.on", Site.startOf("Orders.java"));
+      var search =
+          line.listener().inModule("orders").begin("Orders.on", Site.startOf("Orders.java"));
       IntStream.of(seconds).forEach(drawAt);
+      if (brief) {
+        search.end();
+        line.finish(Severity.INFO);
+      }
     }
     drawAt.accept(600);
     return err.toString(StandardCharsets.UTF_8);

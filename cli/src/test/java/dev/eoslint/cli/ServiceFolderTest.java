@@ -69,7 +69,8 @@ final class ServiceFolderTest {
     assertThat(project.run().err())
         .contains(settings + ":1:1: note: ", "orders/" + BASELINE, "run eoslint on 'orders' alone")
         .doesNotContain("workflows", "put a settings file");
-    assertThat(project.run("--format=github").out()).contains("::notice file=" + settings);
+    assertThat(project.run("--layout=log").err()).contains(settings + ":1:1: note: ");
+    assertThat(project.run("--format=github").out()).doesNotContain(settings);
     assertThat(project.run("--format=markdown").out()).contains(settings);
     assertThat(project.run("orders").err()).doesNotContain("ignores");
     assertThat(project.run("--no-baseline", "--config", settings).err()).doesNotContain("ignores");

@@ -106,7 +106,7 @@ final class StrictModeTest {
   @ParameterizedTest
   @ValueSource(strings = {"text", "github", "gitlab", "markdown"})
   void loweredFindingIsListedBeforeAnInfoOnAnEarlierLine(String format) {
-    String report = project.run("--format", format).out();
+    String report = project.run("--format", format, "--fail-on=info").out();
 
     assertThat(report).contains(LOWERED);
     assertThat(report.lastIndexOf(LOWERED)).isLessThan(report.indexOf(ADVICE));

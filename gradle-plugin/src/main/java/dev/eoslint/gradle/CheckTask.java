@@ -70,10 +70,10 @@ public abstract class CheckTask extends EoslintTask {
     override("showGaps", value);
   }
 
-  /** Lists all infos, not only the first few of each rule. */
+  /** Also lists the infos, and all else that fails no build. */
   @Option(
       option = "show-infos",
-      description = "Lists all infos, not only the first few of each rule.")
+      description = "Also lists the infos, and all else that fails no build.")
   public void useShowInfos(boolean value) {
     override("showInfos", value);
   }

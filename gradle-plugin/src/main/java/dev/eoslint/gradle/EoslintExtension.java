@@ -71,7 +71,7 @@ public interface EoslintExtension {
   /** Whether a file that could not be analyzed fails the build. */
   Property<Boolean> getFailOnIncomplete();
 
-  /** Whether the log lists every info, not only the first few of each rule. */
+  /** Whether the log also lists the infos, and all else that fails no build. */
   Property<Boolean> getShowInfos();
 
   /** More reports, each {@code NAME} or {@code NAME=FILE}. */

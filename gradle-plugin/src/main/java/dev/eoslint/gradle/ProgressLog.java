@@ -6,11 +6,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Timer;
 import java.util.TimerTask;
+import org.gradle.api.logging.LogLevel;
 import org.gradle.api.logging.Logger;
 
 /** Logs a line now and then until it is closed, so that a slow task does not look stuck. */
 final class ProgressLog extends TimerTask implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  /** Some CI servers end a job that has printed nothing for ten minutes. */
+  private static final Duration LONGEST_SILENCE = Duration.ofMinutes(5);
 
   private final Timer timer = new Timer("eoslint-progress", true);
   private final Logger logger;
@@ -30,7 +34,12 @@ final class ProgressLog extends TimerTask implements AutoCloseable {
   @Override
   public void run() {
     waited = waited.plus(INTERVAL);
-    logger.lifecycle("eoslint is still analyzing ({} s){}", waited.toSeconds(), status());
+    boolean due = waited.toSeconds() % LONGEST_SILENCE.toSeconds() == 0;
+    logger.log(
+        due ? LogLevel.LIFECYCLE : LogLevel.INFO,
+        "eoslint is still analyzing ({} s){}",
+        waited.toSeconds(),
+        status());
   }
 
   /**

@@ -51,7 +51,8 @@ public final class AnalysisMain {
           Order order = (Order) requests.take();
           RunProgress progress = new RunProgress(System::nanoTime);
           Daemons.of(() -> tellStatus(progress, out)).start();
-          OrderedAnalysis analysis = OrderedAnalysis.run(order, progress, System.out::println);
+          OrderedAnalysis analysis =
+              OrderedAnalysis.run(order, progress, line -> tellAfterword(line, out));
           while (true) {
             send(analysis.answer(requests.take()), out);
           }
@@ -72,6 +73,14 @@ public final class AnalysisMain {
         }
       }
     } catch (IOException | InterruptedException ended) {
+      // Nobody waits for the analysis any more.
+    }
+  }
+
+  private static void tellAfterword(String line, OutputStream out) {
+    try {
+      send(new Messages.Afterword(line), out);
+    } catch (IOException ended) {
       // Nobody waits for the analysis any more.
     }
   }

@@ -193,6 +193,8 @@ final class AnalysisProcess implements Outputs {
   private void take(Object message) {
     if (message instanceof Messages.Status latest) {
       status = latest.text();
+    } else if (message instanceof Messages.Afterword(String line)) {
+      log.debug(line);
     } else {
       answers.add(Optional.of(message));
     }

@@ -49,9 +49,9 @@ final class BuildAnalysis {
     return only(reporter -> reporter.id().equals(moduleId));
   }
 
-  /** Returns what each module reports, in build order. */
-  List<LintResult> byModule() {
-    return reactor.reporters().stream().map(module -> reportedBy(module.id())).toList();
+  /** Returns the ids of the modules that report, in build order. */
+  List<String> reporters() {
+    return reactor.reporters().stream().map(BuildModule::id).toList();
   }
 
   private LintResult only(Predicate<BuildModule> reporters) {

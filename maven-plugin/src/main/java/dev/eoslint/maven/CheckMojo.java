@@ -1,7 +1,6 @@
 package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.lint.FailingLevel;
-import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.maven.SharedAnalyses.Shared;
 import dev.eoslint.reports.Commands;
 import dev.eoslint.reports.ReportNotWritable;
@@ -133,9 +132,8 @@ public final class CheckMojo extends GateMojo {
   private @Nullable Boolean failOnGaps;
 
   /**
-   * Whether the log lists every info in full. Otherwise it shows the first few of each rule in a
-   * module and counts the rest, unless infos fail the build. A module that fails gives each of
-   * these one line. The reports always hold all.
+   * Whether the log also lists the infos, and all else that fails no build. Otherwise it only
+   * counts them. The reports always hold all.
    *
    * @since 0.1.0
    */
@@ -186,8 +184,6 @@ public final class CheckMojo extends GateMojo {
     ReportOptions options =
         new ReportOptions(
             build.toolVersion(), build.startFolder(), /* listGaps= */ false, Commands.MAVEN);
-    boolean allInfos =
-        showInfos || gate.failOn().orElse(check.settings().failOn()).includes(Severity.INFO);
     List<ReportNotWritable> unwritten =
         targets.write(check, options, gate, file -> build.keep(file, getLog()));
     OutputStream console = StandardOutput.of(System.getProperties());
@@ -197,53 +193,59 @@ public final class CheckMojo extends GateMojo {
     LoggedEntries logged =
         new LoggedEntries(
             build.stateOfExecution("logged", new HashSet<>()),
-            build.stateOfExecution("standIns", new HashMap<>()));
+            build.stateOfExecution("standIns", new HashMap<>()),
+            showInfos || getLog().isDebugEnabled());
     Transcript own = logged.takeNew(check.get(new GoalOutput.Findings(project.getId(), gate)));
+    PassedModules earlier = build.stateOfExecution(PassedModules.class, new PassedModules());
     boolean passed = false;
     try {
       ReportTargets.requireAll(unwritten);
-      build
-          .stateOfExecution(PassedModules.class, new PassedModules())
-          .pass(
-              shared,
-              new GoalOutput.Failure(
-                  project.getId(),
-                  gate,
-                  build.startFolder(),
-                  targets.sarif(),
-                  build.goalPrefix(),
-                  build.failsFast()));
+      earlier.pass(
+          shared,
+          new GoalOutput.Failure(
+              project.getId(),
+              gate,
+              build.startFolder(),
+              targets.sarif(),
+              build.goalPrefix(),
+              build.failsFast()));
       passed = true;
     } finally {
       if (passed) {
-        ModuleLog.print(own, getLog(), allInfos);
+        ModuleLog.print(own, getLog());
       } else {
         // Maven skips the modules that follow a failure.
-        ModuleLog.printFailing(
-            own,
-            logged.takeNew(
-                check.get(new GoalOutput.AllFindings(gate, /* withReasons= */ !build.failsFast()))),
-            getLog(),
-            allInfos);
+        GoalOutput others =
+            new GoalOutput.AllFindings(
+                gate, earlier.gatesOtherThan(gate), /* withReasons= */ !build.failsFast());
+        ModuleLog.printFailing(own, logged.takeNew(check.get(others)), getLog());
+      }
+      if (!passed || logged.detailed()) {
+        warnOfInstalledModules(logged);
       }
       if (seesAll || !passed) {
         // A build that fails before its last Kotlin module has printed no report yet.
         targets.print(check, options, gate, console);
-        summarize(check, Optional.of(targets.sarif()).filter(any -> unwritten.isEmpty()), gate);
+        summarize(
+            check, Optional.of(targets.sarif()).filter(any -> unwritten.isEmpty()), gate, logged);
       }
     }
   }
 
-  private void summarize(BuildCheck check, Optional<Path> report, ModuleOptions gate)
+  private void warnOfInstalledModules(LoggedEntries logged) {
+    List<String> unchecked = build.installedUnchecked();
+    if (!unchecked.isEmpty() && logged.seen().add(INSTALLED_UNCHECKED)) {
+      new ProblemLog(getLog()).warn(INSTALLED_UNCHECKED.formatted(String.join(", ", unchecked)));
+    }
+  }
+
+  private void summarize(
+      BuildCheck check, Optional<Path> report, ModuleOptions gate, LoggedEntries logged)
       throws MojoExecutionException {
     if (check.lacksSummary()) {
-      List<String> unchecked = build.installedUnchecked();
-      if (!unchecked.isEmpty()) {
-        new ProblemLog(getLog()).warn(INSTALLED_UNCHECKED.formatted(String.join(", ", unchecked)));
-      }
-      ModuleLog.print(
-          check.get(new GoalOutput.Summary(report, gate, build.goalPrefix())), getLog());
-      if (check.isReused()) {
+      Transcript summary = check.get(new GoalOutput.Summary(report, gate, build.goalPrefix()));
+      ModuleLog.print(logged.takeNew(summary), getLog());
+      if (logged.detailed() && check.isReused()) {
         getLog().info(ResultCache.REUSED);
       }
     }

@@ -35,7 +35,7 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
       early.add(options, begun);
       // A process that starts after the end of a short build would be left behind.
       build.end().add(() -> EarlyAnalyses.await(begun, log));
-      log.info("eoslint analyzes beside the build.");
+      log.debug("eoslint analyzes beside the build.");
       Daemons.of(begun).start();
     }
   }
@@ -60,7 +60,7 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
       return new ForkedOutputs(run, () -> standby.get().get(/* analyzes= */ true).given(order));
     }
     RunProgress progress = new RunProgress(System::nanoTime);
-    return new LoggedOutputs(job.localOutputs(run, progress, log::info), progress, log);
+    return new LoggedOutputs(job.localOutputs(run, progress, log::debug), progress, log);
   }
 
   /**

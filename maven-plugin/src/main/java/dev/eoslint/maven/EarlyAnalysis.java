@@ -25,9 +25,9 @@ record EarlyAnalysis(CheckJob job, AnalysisProcess process) {
       }
       state
           .changed()
-          .ifPresent(path -> log.info(again("'" + FileNames.toString(path) + "' has changed")));
+          .ifPresent(path -> log.debug(again("'" + FileNames.toString(path) + "' has changed")));
     } else {
-      log.info(again("The source folders or settings have changed"));
+      log.debug(again("The source folders or settings have changed"));
     }
     process.end();
     return Optional.empty();

@@ -9,6 +9,7 @@ import dev.eoslint.reports.cache.Transcript;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -47,15 +48,20 @@ sealed interface GoalOutput extends Serializable {
   /**
    * The logs of all modules, for a build that ends before some of them.
    *
+   * @param otherGates the options of the modules that have passed with other ones, by their ids
    * @param withReasons false if Maven skips those modules, which explain their findings in the
    *     build that reaches them
    */
-  record AllFindings(ModuleOptions gate, boolean withReasons) implements GoalOutput {
+  record AllFindings(ModuleOptions gate, Map<String, ModuleOptions> otherGates, boolean withReasons)
+      implements GoalOutput {
 
     @Override
     public void render(BuildAnalysis analysis, Transcript to) {
       ModuleLog log = new ModuleLog(to, ModuleLog.PREFIX);
-      analysis.byModule().forEach(module -> log.write(gate.over(module), withReasons));
+      for (String module : analysis.reporters()) {
+        LintResult judged = otherGates.getOrDefault(module, gate).over(analysis.reportedBy(module));
+        log.write(judged, withReasons, /* buildFails= */ true);
+      }
     }
   }
 

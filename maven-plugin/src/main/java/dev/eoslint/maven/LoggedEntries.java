@@ -14,10 +14,15 @@ import java.util.Set;
  *
  * @param seen the entries that the build has logged
  * @param standIns those of the logged paragraphs, for each level, since a log may hide a level
+ * @param detailed whether the log also lists what fails no build
  */
-record LoggedEntries(Set<String> seen, Map<String, Map<String, String>> standIns) {
+record LoggedEntries(
+    Set<String> seen, Map<String, Map<String, String>> standIns, boolean detailed) {
 
-  /** Returns the lines of the entries that were not logged before, and counts them as logged. */
+  /**
+   * Returns the lines of the entries that this log shows and has not had yet, and counts them as
+   * logged.
+   */
   Transcript takeNew(Transcript entries) {
     Transcript lines = new Transcript();
     boolean isNew = true;
@@ -26,6 +31,8 @@ record LoggedEntries(Set<String> seen, Map<String, Map<String, String>> standIns
     for (Transcript.Part part : entries.parts()) {
       switch (ModuleLog.Level.valueOf(part.channel())) {
         case ENTRY -> isNew = seen.add(part.text());
+        case DETAIL_ENTRY -> isNew = detailed && seen.add(part.text());
+        case SUMMARY_ENTRY -> isNew = !detailed;
         case PARAGRAPH -> paragraph = part.text();
         case STAND_IN -> paragraphs.add(new Paragraph(paragraph, part.text()));
         default -> {

@@ -13,6 +13,9 @@ final class LoggedWait {
 
   private static final Duration INTERVAL = Duration.ofSeconds(30);
 
+  /** Some CI servers end a job that has printed nothing for ten minutes. */
+  private static final Duration LONGEST_SILENCE = Duration.ofMinutes(5);
+
   /** A wait with a time limit, such as {@code BlockingQueue::poll}. */
   interface Poll<T> {
     /** Returns null if the time is up. */
@@ -23,7 +26,7 @@ final class LoggedWait {
 
   /**
    * Returns the first answer of {@code answers}, however long that takes. Each line has the latest
-   * status.
+   * status, and most are only for the debug log.
    */
   static <T> T until(Poll<T> answers, Supplier<String> status, Log log)
       throws InterruptedException {
@@ -32,7 +35,12 @@ final class LoggedWait {
       if (answer != null) {
         return answer;
       }
-      log.info("eoslint is still analyzing (" + waited.toSeconds() + " s): " + status.get());
+      String line = "eoslint is still analyzing (" + waited.toSeconds() + " s): " + status.get();
+      if (waited.toSeconds() % LONGEST_SILENCE.toSeconds() == 0) {
+        log.info(line);
+      } else {
+        log.debug(line);
+      }
     }
   }
 }

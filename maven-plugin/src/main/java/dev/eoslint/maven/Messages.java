@@ -10,7 +10,7 @@ import java.util.Optional;
  * What Maven and the JVM of the analysis say to each other. Maven sends an {@link Order}, which has
  * no answer. It may then send a {@link Collect}, and any number of {@link GoalOutput}s. One that
  * cannot be made is answered with a {@link RemoteFailure}. Between its answers, the JVM tells its
- * {@link Status}.
+ * {@link Status} and any {@link Afterword}.
  */
 final class Messages {
 
@@ -25,6 +25,9 @@ final class Messages {
 
   /** The progress of the analysis, as text for Maven's log. */
   record Status(String text) implements Serializable {}
+
+  /** A line for Maven's debug log, on where the time of a long analysis has gone. */
+  record Afterword(String line) implements Serializable {}
 
   /** Waits for an early analysis, and asks whether its result still holds. */
   record Collect() implements Serializable {}

@@ -7,13 +7,15 @@ import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
+import dev.eoslint.reports.BuildSummary;
+import dev.eoslint.reports.Commands;
+import dev.eoslint.reports.FailureCauses;
 import dev.eoslint.reports.MavenConsoleLines;
 import dev.eoslint.reports.Paragraph;
 import dev.eoslint.reports.Printable;
 import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,16 +32,16 @@ final class ModuleLog {
   enum Level {
     /** No line: it begins an entry, such as a finding, and its text identifies that. */
     ENTRY,
+    /** The same for an entry that only a detailed log has. A stored log serves both kinds. */
+    DETAIL_ENTRY,
+    /** No line: it begins the summary of a log that is not detailed. */
+    SUMMARY_ENTRY,
     /** No line: a paragraph of the next message that a build logs only once. */
     PARAGRAPH,
     /** No line: what later messages have in place of that paragraph. */
     STAND_IN,
     DEBUG,
     INFO,
-    /** An info past the first few of its rule. A stored log serves short and full logs alike. */
-    FURTHER_INFO,
-    /** What stands for the further infos where they are left out. */
-    COUNT_OF_FURTHER_INFOS,
     WARN,
     ERROR,
     /** What fails the build, if an IDE would drop it as an error: see {@link ProblemLog}. */
@@ -55,26 +57,15 @@ final class ModuleLog {
     this.prefix = prefix;
   }
 
-  /** Logs each line, but only the first few infos of a rule. */
+  /** Logs each line that {@link LoggedEntries} has left. */
   static void print(Transcript lines, Log log) {
-    print(lines, log, /* allInfos= */ false);
-  }
-
-  /** Logs each line. Without {@code allInfos}, only the first few infos of a rule are listed. */
-  static void print(Transcript lines, Log log, boolean allInfos) {
     ProblemLog problems = new ProblemLog(log);
     for (Transcript.Part part : lines.parts()) {
       String text = part.text();
       switch (Level.valueOf(part.channel())) {
-        case ENTRY, PARAGRAPH, STAND_IN -> {}
+        case ENTRY, DETAIL_ENTRY, SUMMARY_ENTRY, PARAGRAPH, STAND_IN -> {}
         case DEBUG -> log.debug(text);
         case INFO -> text.lines().forEach(log::info);
-        case FURTHER_INFO -> text.lines().forEach(allInfos ? log::info : log::debug);
-        case COUNT_OF_FURTHER_INFOS -> {
-          if (!allInfos) {
-            log.info(text);
-          }
-        }
         case WARN -> problems.warn(text);
         case ERROR -> problems.error(text);
         case ERROR_AS_WARNING -> problems.errorAsWarning(text);
@@ -84,41 +75,37 @@ final class ModuleLog {
 
   /** Writes the findings, notices and coverage gaps of a module. */
   void write(LintResult module) {
-    write(module, /* withReasons= */ true);
+    write(module, /* withReasons= */ true, module.verdict() != Gate.Verdict.PASSED);
   }
 
-  /** Writes the same. Without reasons, a message has only its places and its fix. */
-  void write(LintResult module, boolean withReasons) {
+  /**
+   * Writes the same.
+   *
+   * @param withReasons false if a message has only its places and its fix
+   * @param buildFails whether every log gets the prominent notes, which may explain the failure
+   */
+  void write(LintResult module, boolean withReasons, boolean buildFails) {
     MavenConsoleLines lines = new MavenConsoleLines(module);
-    List<Finding> shown = lines.shownFindings();
     lines
-        .messages(shown, withReasons)
+        .messages(module.inReadingOrder(), withReasons)
         .forEach(message -> addMessage(message, lines, module.gate()));
-    List<Finding> further = new ArrayList<>(module.inReadingOrder());
-    further.removeAll(Set.copyOf(shown));
-    lines
-        .messages(further, withReasons)
-        .forEach(
-            message -> addMessage(Level.FURTHER_INFO, lines.of(message.heading()), message, lines));
-    add(Level.ENTRY, "count of " + identityOf(module.unfolded()));
-    lines.omittedInfos().ifPresent(line -> add(Level.COUNT_OF_FURTHER_INFOS, line));
-    List<CoverageGap> gaps = lines.gapsToWarnOf();
-    Set<Site> faults =
-        module.gate().failingFaults(module).stream().map(Notice::site).collect(Collectors.toSet());
-    for (CoverageGap gap : gaps) {
-      boolean fails = module.gate().fails(gap) || faults.contains(gap.site());
-      addProblem(lines.of(gap), gap.site(), fails, lines);
+    FailureCauses causes = FailureCauses.of(module);
+    causes.gaps().forEach(gap -> addFailure(lines.of(gap), gap.site(), lines));
+    causes.faults().forEach(fault -> addFailure(lines.of(fault), fault.site(), lines));
+    List<CoverageGap> warned = lines.gapsToWarnOf();
+    for (CoverageGap gap : module.coverage().gaps()) {
+      if (!causes.gaps().contains(gap)) {
+        addLine(Level.DETAIL_ENTRY, warned.contains(gap) ? Level.WARN : Level.DEBUG, lines.of(gap));
+      }
     }
-    module.coverage().gaps().stream()
-        .filter(gap -> !gaps.contains(gap))
-        .forEach(gap -> addEntry(Level.DEBUG, lines.of(gap)));
-    Set<Site> logged = gaps.stream().map(CoverageGap::site).collect(Collectors.toSet());
+    Set<Site> logged = warned.stream().map(CoverageGap::site).collect(Collectors.toSet());
     for (Notice notice : module.notices()) {
-      if (notice.isProminent()
-          || (notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site()))) {
-        addProblem(lines.of(notice), notice.site(), faults.contains(notice.site()), lines);
-      } else {
-        addEntry(Level.DEBUG, lines.of(notice));
+      if (notice.isProminent()) {
+        addLine(buildFails ? Level.ENTRY : Level.DETAIL_ENTRY, Level.WARN, lines.of(notice));
+      } else if (!causes.faults().contains(notice)) {
+        boolean untold =
+            notice.level() == Notice.Level.INCOMPLETE && !logged.contains(notice.site());
+        addLine(Level.DETAIL_ENTRY, untold ? Level.WARN : Level.DEBUG, lines.of(notice));
       }
     }
   }
@@ -129,6 +116,7 @@ final class ModuleLog {
    */
   private void addMessage(MavenConsoleLines.Message message, MavenConsoleLines lines, Gate gate) {
     Finding heading = message.heading();
+    add(gate.fails(heading) ? Level.ENTRY : Level.DETAIL_ENTRY, identityOf(message.members()));
     if (!gate.fails(heading) && heading.severity() != Severity.ERROR) {
       Level level = heading.severity() == Severity.INFO ? Level.INFO : Level.WARN;
       addMessage(level, lines.of(heading), message, lines);
@@ -154,7 +142,6 @@ final class ModuleLog {
 
   private void addMessage(
       Level level, String headline, MavenConsoleLines.Message message, MavenConsoleLines lines) {
-    add(Level.ENTRY, identityOf(message.members()));
     StringBuilder text = new StringBuilder(headline).append('\n');
     for (Paragraph paragraph : message.body()) {
       text.append(paragraph.text());
@@ -180,59 +167,35 @@ final class ModuleLog {
         .collect(Collectors.joining("\n"));
   }
 
-  private void addProblem(String line, Site site, boolean fails, MavenConsoleLines lines) {
-    addEntry(fails && isLocated(line, site, lines) ? Level.ERROR : Level.WARN, line);
+  private void addFailure(String line, Site site, MavenConsoleLines lines) {
+    addLine(Level.ENTRY, isLocated(line, site, lines) ? Level.ERROR : Level.ERROR_AS_WARNING, line);
   }
 
-  private void addEntry(Level level, String line) {
-    add(Level.ENTRY, line);
+  private void addLine(Level entry, Level level, String line) {
+    add(entry, line);
     add(level, line);
   }
 
-  /**
-   * Logs the lines of a module that fails, and then those of the others, which Maven may not get
-   * to. Without {@code allInfos}, an info keeps only its first line, so that it does not bury what
-   * fails.
-   */
-  static void printFailing(Transcript own, Transcript others, Log log, boolean allInfos) {
-    print(allInfos ? own : withOneLinePerInfo(own), log, allInfos);
+  /** Logs the lines of a module that fails, and then those of the others, which Maven may skip. */
+  static void printFailing(Transcript own, Transcript others, Log log) {
+    print(own, log);
     if (others.parts().stream().anyMatch(line -> !line.channel().equals(Level.DEBUG.name()))) {
       log.info("In other modules:");
     }
-    print(allInfos ? others : withOneLinePerInfo(others), log, allInfos);
-    if (!allInfos
-        && Stream.of(own, others)
-            .flatMap(lines -> lines.parts().stream())
-            .anyMatch(ModuleLog::isInfoWithDetails)) {
-      log.info(
-          "While the build fails, an info has one line. To see its fix, run with -Deoslint.showInfos.");
-    }
-  }
-
-  private static Transcript withOneLinePerInfo(Transcript lines) {
-    Transcript brief = new Transcript();
-    for (Transcript.Part part : lines.parts()) {
-      brief.add(
-          part.channel(),
-          isInfoWithDetails(part)
-              ? part.text().substring(0, part.text().indexOf('\n'))
-              : part.text());
-    }
-    return brief;
-  }
-
-  private static boolean isInfoWithDetails(Transcript.Part part) {
-    return part.channel().equals(Level.INFO.name()) && part.text().lines().count() > 1;
+    print(others, log);
   }
 
   /**
-   * Closes the run.
+   * Closes the run, for a log of either kind.
    *
    * @param build what all modules report
    * @param elapsed how long the run took
    * @param report where the report lies; empty when it could not be written
    */
   void close(LintResult build, Duration elapsed, Optional<Path> report) {
+    add(Level.SUMMARY_ENTRY, "");
+    new BuildSummary(build, Commands.MAVEN).lines().forEach(this::advise);
+    add(Level.DETAIL_ENTRY, "summary");
     MavenConsoleLines lines = new MavenConsoleLines(build);
     List<Notice> stale = build.known().entriesToPrune();
     lines.staleEntries().forEach(line -> add(Level.WARN, line));

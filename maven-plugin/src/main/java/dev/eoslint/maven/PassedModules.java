@@ -2,7 +2,9 @@ package dev.eoslint.maven;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 
@@ -24,6 +26,15 @@ final class PassedModules {
       }
     }
     passed.add(module);
+  }
+
+  /** Returns the options of the modules that have passed with others than {@code gate}, by id. */
+  Map<String, ModuleOptions> gatesOtherThan(ModuleOptions gate) {
+    Map<String, ModuleOptions> others = new TreeMap<>();
+    passed.stream()
+        .filter(module -> !module.gate().equals(gate))
+        .forEach(module -> others.put(module.module(), module.gate()));
+    return others;
   }
 
   private static void judge(BuildCheck check, GoalOutput.Failure module)

@@ -95,7 +95,7 @@ final class AnalysisProcessTest {
     assertThat(early.collect(job, log)).isEmpty();
     assertThat(log.lines())
         .containsExactly(
-            "[INFO] '" + source + "' has changed since 'start', so eoslint analyzes again.");
+            "[DEBUG] '" + source + "' has changed since 'start', so eoslint analyzes again.");
     assertThat(started).noneMatch(Process::isAlive);
   }
 

@@ -88,7 +88,8 @@ final class BuildAnalysisTest {
   @Test
   void failingModuleLogsForThoseAfterItOnce() throws MojoExecutionException {
     RecordingLog log = new RecordingLog();
-    LoggedEntries logged = new LoggedEntries(new HashSet<>(), new HashMap<>());
+    LoggedEntries logged =
+        new LoggedEntries(new HashSet<>(), new HashMap<>(), /* detailed= */ true);
     assertThat(
             logged
                 .takeNew(check.get(new GoalOutput.Findings("orders", Results.NO_OPTIONS)))
@@ -97,9 +98,8 @@ final class BuildAnalysisTest {
 
     ModuleLog.printFailing(
         new Transcript(),
-        logged.takeNew(check.get(new GoalOutput.AllFindings(Results.NO_OPTIONS, true))),
-        log,
-        false);
+        logged.takeNew(check.get(new GoalOutput.AllFindings(Results.NO_OPTIONS, Map.of(), true))),
+        log);
 
     assertThat(String.join("\n", log.lines()))
         .contains("In other modules:", "B.java")
@@ -110,8 +110,27 @@ final class BuildAnalysisTest {
                 .parts())
         .isEmpty();
     assertThat(
-            logged.takeNew(check.get(new GoalOutput.AllFindings(Results.NO_OPTIONS, true))).parts())
+            logged
+                .takeNew(check.get(new GoalOutput.AllFindings(Results.NO_OPTIONS, Map.of(), true)))
+                .parts())
         .isEmpty();
+  }
+
+  @Test
+  void failingModuleLogsNothingOfOneThatHasPassedWithOtherOptions() throws MojoExecutionException {
+    ModuleOptions lenient =
+        new ModuleOptions(Optional.of(FailingLevel.NEVER), Optional.empty(), Optional.empty());
+    ModuleOptions strict =
+        new ModuleOptions(Optional.of(FailingLevel.INFO), Optional.empty(), Optional.empty());
+    RecordingLog log = new RecordingLog();
+
+    ModuleLog.print(
+        new LoggedEntries(new HashSet<>(), new HashMap<>(), /* detailed= */ false)
+            .takeNew(
+                check.get(new GoalOutput.AllFindings(strict, Map.of("orders", lenient), true))),
+        log);
+
+    assertThat(String.join("\n", log.lines())).contains("B.java").doesNotContain("A.java");
   }
 
   @Test

@@ -14,8 +14,19 @@ final class LoggedWaitTest {
     assertThat(LoggedWait.until(answerAfter(75), () -> "0/2 modules done", log)).isEqualTo("done");
     assertThat(log.lines())
         .containsExactly(
-            "[INFO] eoslint is still analyzing (30 s): 0/2 modules done",
-            "[INFO] eoslint is still analyzing (60 s): 0/2 modules done");
+            "[DEBUG] eoslint is still analyzing (30 s): 0/2 modules done",
+            "[DEBUG] eoslint is still analyzing (60 s): 0/2 modules done");
+  }
+
+  @Test
+  void ordinaryLogGetsALineOnlyEveryFiveMinutes() throws InterruptedException {
+    LoggedWait.until(answerAfter(620), () -> "0/2 modules done", log);
+
+    assertThat(log.lines())
+        .filteredOn(line -> line.startsWith("[INFO]"))
+        .containsExactly(
+            "[INFO] eoslint is still analyzing (300 s): 0/2 modules done",
+            "[INFO] eoslint is still analyzing (600 s): 0/2 modules done");
   }
 
   @Test

@@ -98,58 +98,66 @@ final class ModuleLogTest {
   }
 
   @Test
-  void infosPastTheFirstFewOfARuleAreCountedUnlessAllAreAskedFor() {
-    List<Finding> findings =
-        Stream.of("A", "B", "C", "D", "E")
-            .flatMap(name ->
-                Stream.of(
-                    finding(name + ".java", Severity.INFO),
-                    finding(name + ".yml", Severity.WARNING)))
-            .toList();
-    new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, findings, List.of()));
-    RecordingLog full = new RecordingLog();
-    ModuleLog.print(transcript, full, /* allInfos= */ true);
+  void passingModuleLogsNothingAndTheSummaryCountsWhatADetailedLogLists() {
+    LintResult result =
+        Results.withGapIn(
+                "C.java",
+                result(
+                    root,
+                    List.of(withRemedy("A.java"), finding("B.java", Severity.INFO)),
+                    List.of(Notice.prominent(Site.startOf("D.java"), "It is ignored."))))
+            .withGate(gate -> gate.withFailOn(FailingLevel.ERROR));
 
-    assertThat(logged()).filteredOn(line -> line.startsWith("[WARNING]")).hasSize(5);
-    assertThat(logged())
-        .filteredOn(line -> line.startsWith("[INFO]"))
-        .hasSize(4)
-        .endsWith(
-            "[INFO] Not shown: 2 more infos (a-rule: 2). To list all, run with -Deoslint.showInfos.");
-    assertThat(textOf(full))
-        .filteredOn(line -> line.startsWith("[INFO]"))
-        .hasSize(5)
-        .allMatch(line -> line.contains(".java:[1,1] a-rule"));
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result);
+    assertThat(log(/* detailed= */ false).lines()).isEmpty();
+    close(result, Optional.of(root));
+
+    assertThat(log(/* detailed= */ false).lines())
+        .containsExactly(
+            "[INFO] 1 warning, 1 info. Not checked: 1 place. There is 1 note. For details, run with -Deoslint.showInfos.");
+    assertThat(String.join("\n", logged()))
+        .contains("fix: Check first.", "B.java:[1,1]", "C.java:[1,1]", "It is ignored.", "Analyzed")
+        .doesNotContain("showInfos");
   }
 
   @Test
-  void failingModuleGivesEachInfoOneLineUnlessAllAreAskedFor() {
-    Finding info =
-        TestResults.finding(
-            "an-info",
-            Severity.INFO,
-            Confidence.LOW,
-            "It may repeat.",
-            Site.startOf("B.java"),
-            List.of(),
-            List.of(),
-            "",
-            "Look at it.",
-            Counterexample.NONE);
+  void detailedLogHasEveryInfo() {
+    List<Finding> findings =
+        Stream.of("A", "B", "C", "D", "E")
+            .map(name -> finding(name + ".java", Severity.INFO))
+            .toList();
+    new ModuleLog(transcript, ModuleLog.PREFIX).write(result(root, findings, List.of()));
+
+    assertThat(logged()).hasSize(5).allMatch(line -> line.contains(".java:[1,1] a-rule"));
+  }
+
+  @Test
+  void failingModuleLogsOnlyWhatFailsAndTheNotesThatMayExplainIt() {
     new ModuleLog(transcript, ModuleLog.PREFIX)
-        .write(result(root, List.of(withRemedy("A.java"), info), List.of()));
-    RecordingLog brief = new RecordingLog();
-    RecordingLog full = new RecordingLog();
+        .write(
+            result(
+                root,
+                List.of(finding("A.java", Severity.WARNING), finding("A.java", Severity.INFO)),
+                List.of(Notice.prominent(Site.startOf("D.java"), "It is ignored."))));
 
-    ModuleLog.printFailing(transcript, new Transcript(), brief, /* allInfos= */ false);
-    ModuleLog.printFailing(transcript, new Transcript(), full, /* allInfos= */ true);
+    assertThat(textOf(log(/* detailed= */ false)))
+        .containsExactly(
+            "[ERROR] "
+                + root.resolve("A.java")
+                + ":[1,1] warning: a-rule: Something is wrong here.",
+            "[WARNING] " + root.resolve("D.java") + ":[1,1] It is ignored.");
+  }
 
-    assertThat(String.join("\n", textOf(brief)))
-        .contains("fix: Check first.", "an-info: It may repeat.", "-Deoslint.showInfos")
-        .doesNotContain("Look at it.");
-    assertThat(String.join("\n", textOf(full)))
-        .contains("fix: Look at it.")
-        .doesNotContain("-Deoslint.showInfos");
+  @Test
+  void quietBuildNamesASettingsFileThatCannotBeRead() {
+    RecordingLog log = RecordingLog.quiet();
+
+    new ModuleLog(transcript, ModuleLog.PREFIX)
+        .write(result(root, List.of(), List.of(incomplete("a.yml"))));
+    ModuleLog.print(transcript, log);
+
+    assertThat(log.lines())
+        .containsExactly("[ERROR] " + root.resolve("a.yml") + ":[1,1] It cannot be parsed.");
   }
 
   @Test
@@ -293,7 +301,8 @@ final class ModuleLogTest {
 
   @Test
   void codeHasNoLevelInFrontAndALaterModuleRefersToIt() {
-    LoggedEntries logged = new LoggedEntries(new HashSet<>(), new HashMap<>());
+    LoggedEntries logged =
+        new LoggedEntries(new HashSet<>(), new HashMap<>(), /* detailed= */ true);
     RecordingLog log = new RecordingLog();
     for (String file : List.of("A.java", "B.java")) {
       Transcript module = new Transcript();
@@ -334,7 +343,10 @@ final class ModuleLogTest {
   @Test
   void skippedModuleTellsOnlyWhatToDo() {
     new ModuleLog(transcript, ModuleLog.PREFIX)
-        .write(result(root, List.of(withRemedy("A.java")), List.of()), /* withReasons= */ false);
+        .write(
+            result(root, List.of(withRemedy("A.java")), List.of()),
+            /* withReasons= */ false,
+            /* buildFails= */ true);
 
     assertThat(String.join("\n", logged()))
         .contains("It repeats.", "fix: Check first.", "write();")
@@ -367,9 +379,14 @@ final class ModuleLogTest {
   }
 
   private List<String> logged() {
+    return textOf(log(/* detailed= */ true));
+  }
+
+  private RecordingLog log(boolean detailed) {
     RecordingLog log = new RecordingLog();
-    ModuleLog.print(transcript, log);
-    return textOf(log);
+    ModuleLog.print(
+        new LoggedEntries(new HashSet<>(), new HashMap<>(), detailed).takeNew(transcript), log);
+    return log;
   }
 
   /** Leaves out the empty lines between problems, which {@link ProblemLogTest} covers. */

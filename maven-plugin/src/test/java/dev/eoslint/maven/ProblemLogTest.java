@@ -17,6 +17,8 @@ import dev.eoslint.maven.IntelliJBuildTree.WarningNode;
 import dev.eoslint.reports.cache.Transcript;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -104,9 +106,9 @@ final class ProblemLogTest {
     assertThat(treeOf(Results.withGapIn("b.yml", result)))
         .containsExactly(
             error("A.java"),
+            error("C.java"),
             warning(
-                "b.yml", "not checked (unreadable-file): It cannot be parsed. Fix: Correct it."),
-            error("C.java"));
+                "b.yml", "not checked (unreadable-file): It cannot be parsed. Fix: Correct it."));
   }
 
   @Test
@@ -137,7 +139,10 @@ final class ProblemLogTest {
     ModuleLog module = new ModuleLog(transcript, ModuleLog.PREFIX);
     module.write(result);
     module.close(result, Duration.ZERO, Optional.of(root));
-    ModuleLog.print(transcript, log);
+    ModuleLog.print(
+        new LoggedEntries(new HashSet<>(), new HashMap<>(), /* detailed= */ true)
+            .takeNew(transcript),
+        log);
     return IntelliJBuildTree.of(log);
   }
 

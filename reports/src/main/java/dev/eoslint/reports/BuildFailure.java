@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The last lines of a build that fails: why, and what to do next. The log has the findings. */
+/** The last lines of a build that fails: why, and what to do next. The log has the causes. */
 public final class BuildFailure {
 
   private static final String ABOUT_SUPPRESSIONS = "suppressions";
@@ -43,6 +43,16 @@ public final class BuildFailure {
     return new BuildFailure(result, workingFolder, Commands.GRADLE);
   }
 
+  /** Returns a failure that advises the command, with paths from {@code workingFolder}. */
+  public static BuildFailure inCommand(LintResult result, Path workingFolder) {
+    return new BuildFailure(result, workingFolder, Commands.COMMAND_LINE);
+  }
+
+  /** Returns why a run without a report fails, in several lines; empty if it passes. */
+  public Optional<String> message() {
+    return message(Optional.empty(), result, /* failFast= */ true);
+  }
+
   /** Returns why the build fails, in several lines; empty if it passes. */
   public Optional<String> message(Path report) {
     return message(report, result, /* failFast= */ true);
@@ -55,35 +65,32 @@ public final class BuildFailure {
    *     server may show, and so also counts the findings of the other modules
    */
   public Optional<String> message(Path report, LintResult build, boolean failFast) {
+    return message(Optional.of(report), build, failFast);
+  }
+
+  private Optional<String> message(Optional<Path> report, LintResult build, boolean failFast) {
     List<String> lines =
         switch (result.verdict()) {
           case INCOMPLETE -> ofFaults();
           case FINDINGS -> ofFindings(report, build, failFast);
-          case GAPS -> ofGaps();
+          case GAPS ->
+              List.of(
+                  "eoslint could not check everything, and 'failOnGaps' is set. The places are listed above.");
           case STALE_BASELINE -> ofStaleEntries();
           case PASSED -> List.of();
         };
     return lines.stream().map(Printable::oneLine).reduce((upper, lower) -> upper + "\n" + lower);
   }
 
+  /** A file that has a finding is accepted by the comment in that finding's fix. */
   private List<String> ofFaults() {
-    List<String> lines =
-        new ArrayList<>(List.of(SummaryLine.PART_NOT_CHECKED + ", so findings may be missing:"));
-    result
-        .gate()
-        .failingFaults(result)
-        .forEach(fault -> lines.add(line(fault.site(), fault.message())));
-    lines.add("To let such a build pass, set 'failOnIncomplete' to false.");
-    return lines;
-  }
-
-  private List<String> ofGaps() {
-    List<String> lines =
-        new ArrayList<>(List.of("eoslint could not check everything, and 'failOnGaps' is set:"));
-    result.coverage().gaps().stream()
-        .filter(result.gate()::fails)
-        .forEach(gap -> lines.add(line(gap.site(), Wording.of(gap))));
-    return lines;
+    String heading =
+        SummaryLine.PART_NOT_CHECKED + ", so findings may be missing. The places are listed above.";
+    FailureCauses causes = FailureCauses.of(result);
+    boolean haveFindings = causes.faults().isEmpty() && causes.gaps().isEmpty();
+    return haveFindings && result.gate().failOnIncomplete().isEmpty()
+        ? List.of(heading)
+        : List.of(heading, "To let such a build pass, set 'failOnIncomplete' to false.");
   }
 
   private List<String> ofStaleEntries() {
@@ -95,7 +102,7 @@ public final class BuildFailure {
     return lines;
   }
 
-  private List<String> ofFindings(Path report, LintResult build, boolean failFast) {
+  private List<String> ofFindings(Optional<Path> report, LintResult build, boolean failFast) {
     List<Finding> failing =
         result.findings().stream()
             .filter(result.gate()::fails)
@@ -114,7 +121,8 @@ public final class BuildFailure {
       lines.add(StaleEntries.headingFor(build.gate()) + " " + StaleEntries.advice(commands));
     }
     lines.add(
-        "The findings are listed above, and in the report '%s'.".formatted(report)
+        "The findings are listed above%s."
+                .formatted(report.map(", and in the report '%s'"::formatted).orElse(""))
             + fixable(failing).map(" "::concat).orElse(""));
     failing.stream()
         .map(Finding::site)
@@ -122,13 +130,8 @@ public final class BuildFailure {
         .findFirst()
         .ifPresent(site ->
             lines.add("To see why a line is reported: " + commands.whyPrefix() + argument(site)));
-    lines.addAll(DeepStack.call(() -> suppressions(failing)));
-    lines.add("To accept all current findings, and fail only on new ones: " + commands.baseline());
+    lines.addAll(DeepStack.call(() -> waysToAccept(failing)));
     return lines;
-  }
-
-  private String line(Site site, String text) {
-    return site.file().equals(".") ? "  " + text : "  %s: %s".formatted(placeOf(site), text);
   }
 
   private Optional<String> ofOtherModules(LintResult build) {
@@ -148,26 +151,39 @@ public final class BuildFailure {
     return SummaryLine.ofFixes(result.restrictedTo(sites::contains), commands);
   }
 
-  /** Gives one example for each kind of file, since their comments differ. */
-  private List<String> suppressions(List<Finding> failing) {
+  /**
+   * Returns how to accept the findings whose messages do not say it: a comment for each kind of
+   * file, since their comments differ, or the baseline if one of the files takes none.
+   */
+  private List<String> waysToAccept(List<Finding> failing) {
     Sources sources = new Sources(result);
     Set<Optional<FileKind>> kinds = new HashSet<>();
     List<String> lines = new ArrayList<>();
-    for (Finding finding : failing) {
+    for (FindingGroup message : FindingGroup.of(failing, sources)) {
+      Finding finding = message.first();
       String file = finding.site().file();
-      if (takesComment(finding) && kinds.add(FileKind.of(file))) {
-        sources
-            .text(file)
-            .flatMap(text -> SuppressionInsertion.of(finding, text))
-            .ifPresent(comment ->
-                lines.add(
-                    "%s above line %s of %s: %s"
-                        .formatted(
-                            lines.isEmpty() ? "To accept a finding, add a comment, as" : "  or",
-                            comment.line(),
-                            Folders.name(file),
-                            (comment.beforeReason() + "REASON" + comment.afterReason()).strip())));
+      Optional<FileKind> kind = FileKind.of(file);
+      if (!result.gate().fails(finding)
+          || message.tellsHowToAccept()
+          || (takesComment(finding) && kinds.contains(kind))) {
+        continue;
       }
+      Optional<SuppressionInsertion> comment =
+          takesComment(finding)
+              ? sources.text(file).flatMap(text -> SuppressionInsertion.of(finding, text))
+              : Optional.empty();
+      if (comment.isEmpty()) {
+        return List.of(
+            "To accept all current findings, and fail only on new ones: " + commands.baseline());
+      }
+      kinds.add(kind);
+      lines.add(
+          "%s above line %s of %s: %s"
+              .formatted(
+                  lines.isEmpty() ? "To accept a finding, add a comment, as" : "  or",
+                  comment.get().line(),
+                  Folders.name(file),
+                  (comment.get().beforeReason() + "REASON" + comment.get().afterReason()).strip()));
     }
     return lines;
   }

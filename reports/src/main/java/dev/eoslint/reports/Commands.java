@@ -14,7 +14,7 @@ import java.io.Serializable;
  * @param baseline what accepts the current findings
  * @param whyPrefix what stands before a file and line to ask about them
  * @param everySeverity what looks for findings of every severity
- * @param allInfos what follows "run" in the advice on how to list every info
+ * @param allInfos what follows "run" in the advice on how to list what fails no build
  * @param verbose the option that lists every place of a message
  * @param addInbox what writes the inbox class
  */

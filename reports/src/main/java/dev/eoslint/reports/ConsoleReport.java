@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.lint.Gate;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Api;
 import dev.eoslint.analyzer.model.CoverageGap;
@@ -42,6 +43,7 @@ public final class ConsoleReport implements Report {
   private final boolean allInfos;
 
   private enum Detail {
+    FAILURES,
     QUIET,
     NORMAL,
     VERBOSE
@@ -122,10 +124,23 @@ public final class ConsoleReport implements Report {
         style, workingFolder, diagnostics, elapsed, listed, Detail.QUIET, commands, allInfos);
   }
 
-  /** Returns a report that prints each finding in full, and lists each stale baseline entry. */
+  /** Returns a report of only the {@link FailureCauses}, for a log with a {@link BuildSummary}. */
+  public ConsoleReport onlyFailures() {
+    return new ConsoleReport(
+        style, workingFolder, diagnostics, elapsed, listed, Detail.FAILURES, commands, allInfos);
+  }
+
+  /** Returns a report that prints every finding in full, and lists each stale baseline entry. */
   public ConsoleReport verbose() {
     return new ConsoleReport(
-        style, workingFolder, diagnostics, elapsed, listed, Detail.VERBOSE, commands, allInfos);
+        style,
+        workingFolder,
+        diagnostics,
+        elapsed,
+        listed,
+        Detail.VERBOSE,
+        commands,
+        /* allInfos= */ true);
   }
 
   /** Returns a report whose hints name the tasks of the Gradle plugin instead of the command. */
@@ -149,7 +164,12 @@ public final class ConsoleReport implements Report {
       throws IOException {
     Writer findings = new OutputStreamWriter(out, StandardCharsets.UTF_8);
     Writer rest = new OutputStreamWriter(diagnostics, StandardCharsets.UTF_8);
-    new Printer(result, findings, rest).print(isNew);
+    Printer printer = new Printer(result, findings, rest);
+    if (detail == Detail.FAILURES) {
+      printer.printCauses(isNew);
+    } else {
+      printer.print(isNew);
+    }
   }
 
   private final class Printer {
@@ -169,16 +189,29 @@ public final class ConsoleReport implements Report {
       this.sources = new Sources(result);
     }
 
+    /** Prints the causes of a failure, and the notes that may explain them. */
+    void printCauses(Predicate<Finding> isNew) throws IOException {
+      if (result.verdict() == Gate.Verdict.PASSED) {
+        return;
+      }
+      FailureCauses causes = FailureCauses.of(result);
+      printNew(causes.findings(), isNew);
+      findings.flush();
+      for (CoverageGap gap : causes.gaps()) {
+        rest.write(line(gap));
+      }
+      for (Notice notice : result.notices()) {
+        if (notice.isProminent() || causes.faults().contains(notice)) {
+          rest.write(line(notice));
+        }
+      }
+      rest.flush();
+    }
+
     void print(Predicate<Finding> isNew) throws IOException {
       boolean infosFail = result.gate().failOn().includes(Severity.INFO);
       ShownFindings shown = new ShownFindings(result, allInfos || infosFail);
-      List<Finding> fresh = shown.list().stream().filter(isNew).toList();
-      printFindings(fresh);
-      int repeated = shown.list().size() - fresh.size();
-      if (repeated > 0) {
-        findings.write(
-            "Shown by an earlier check: " + Wording.counted(repeated, "finding") + ".\n");
-      }
+      printNew(shown.list(), isNew);
       findings.write(shown.countOfOmitted(commands).map(line -> line + "\n\n").orElse(""));
       findings.flush();
       List<CoverageGap> gaps = shownGaps();
@@ -202,6 +235,16 @@ public final class ConsoleReport implements Report {
       rest.flush();
     }
 
+    private void printNew(List<Finding> shown, Predicate<Finding> isNew) throws IOException {
+      List<Finding> fresh = shown.stream().filter(isNew).toList();
+      printFindings(fresh);
+      int repeated = shown.size() - fresh.size();
+      if (repeated > 0) {
+        findings.write(
+            "Shown by an earlier check: " + Wording.counted(repeated, "finding") + ".\n");
+      }
+    }
+
     private boolean isByPlace() {
       return style == ConsoleStyle.PLAIN || detail == Detail.VERBOSE;
     }
@@ -220,7 +263,10 @@ public final class ConsoleReport implements Report {
       } else {
         Map<String, String> printed = new HashMap<>();
         for (FindingGroup group : FindingGroup.of(fresh, sources)) {
-          findings.write(block(group, Background.brief(group), part -> part.textAfter(printed)));
+          // A finding that fails can have parts that do not.
+          if (detail != Detail.FAILURES || result.gate().fails(group.first())) {
+            findings.write(block(group, Background.brief(group), part -> part.textAfter(printed)));
+          }
         }
       }
     }

@@ -10,7 +10,6 @@ import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.Notice;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,8 +70,8 @@ record Entry(
         group.site(), group.first().rule(), group.message(), details, background.steps());
   }
 
-  static List<Entry> findings(LintResult result, Severity severity, SitePaths paths) {
-    return result.inReadingOrder().stream()
+  static List<Entry> findings(List<Finding> findings, Severity severity, SitePaths paths) {
+    return findings.stream()
         .filter(finding -> finding.severity() == severity)
         .map(finding -> of(finding, paths))
         .toList();
@@ -148,29 +147,6 @@ record Entry(
         .toList();
   }
 
-  /** Returns one entry for each place, which has the texts of all entries there. */
-  static List<Entry> onePerPlace(List<Entry> entries) {
-    Map<Site, Entry> byPlace = new LinkedHashMap<>();
-    entries.forEach(entry -> byPlace.merge(entry.site(), entry, Entry::followedBy));
-    return List.copyOf(byPlace.values());
-  }
-
-  private Entry followedBy(Entry other) {
-    return new Entry(
-        site,
-        name,
-        message,
-        Stream.of(
-                details,
-                other.message.equals(message)
-                    ? List.<String>of()
-                    : List.of("Also: " + other.message),
-                other.details)
-            .flatMap(List::stream)
-            .distinct()
-            .toList());
-  }
-
   /** Returns one entry for each cause, with a few of its places. */
   static List<Entry> causes(List<CoverageGap> gaps, SitePaths paths) {
     return GapCause.of(gaps).stream().map(cause -> ofCause(cause, paths)).toList();
@@ -210,7 +186,7 @@ record Entry(
         change.causes().stream().map(cause -> "Why: " + cause).toList());
   }
 
-  private static Entry ofNotice(Notice notice) {
+  static Entry ofNotice(Notice notice) {
     return new Entry(notice.site(), FAILURE, notice.message(), List.of());
   }
 

@@ -1,5 +1,6 @@
 package dev.eoslint.reports;
 
+import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.model.Site;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.FixDetails;
@@ -89,6 +90,18 @@ record FindingGroup(List<Finding> members) {
     return review()
         .map(ListenerReview::heading)
         .or(() -> members.size() > 1 ? first().fixDetails().cause() : Optional.empty());
+  }
+
+  /** Returns whether its message is at a cause, where a suppression would have no effect. */
+  boolean standsApart() {
+    return cause().isPresent()
+        && !rules().contains(MainCheckAccount.RULE)
+        && members.stream().noneMatch(member -> member.site().equals(site()));
+  }
+
+  /** Returns whether its message already says how to accept it. */
+  boolean tellsHowToAccept() {
+    return standsApart() || rules().contains(MainCheckAccount.RULE);
   }
 
   Severity severity() {

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Workflow commands, which GitHub Actions reads from standard output and shows as annotations. */
+/**
+ * Workflow commands, which GitHub Actions reads from standard output and shows as annotations. Only
+ * what fails the run gets one, since anything else would come back on every pull request.
+ */
 final class GitHubReport implements Report {
 
   /** GitHub keeps this many annotations per level and step. The log still shows the others. */
@@ -19,16 +22,13 @@ final class GitHubReport implements Report {
   @Override
   public void write(LintResult result, OutputStream out) throws IOException {
     SitePaths paths = new SitePaths(result);
-    List<Entry> errors = new ArrayList<>(Entry.findings(result, Severity.ERROR, paths));
-    List<Entry> warnings = Entry.findings(result, Severity.WARNING, paths);
-    List<Entry> notices = new ArrayList<>(Entry.findings(result, Severity.INFO, paths));
-    errors.addAll(Entry.failures(result));
+    FailureCauses causes = FailureCauses.of(result);
+    List<Entry> errors = new ArrayList<>(Entry.findings(causes.findings(), Severity.ERROR, paths));
+    causes.faults().forEach(fault -> errors.add(Entry.ofNotice(fault)));
+    causes.gaps().forEach(gap -> errors.add(Entry.ofGap(gap)));
     errors.addAll(Entry.failingEntries(result));
-    List<Entry> passingGaps = new ArrayList<>();
-    (result.gate().failOnGaps() ? errors : passingGaps).addAll(Entry.failingGaps(result));
-    passingGaps.addAll(Entry.advisoryCauses(result, paths));
-    notices.addAll(Entry.onePerPlace(passingGaps));
-    notices.addAll(0, Entry.notes(result));
+    List<Entry> warnings = Entry.findings(causes.findings(), Severity.WARNING, paths);
+    List<Entry> notices = Entry.findings(causes.findings(), Severity.INFO, paths);
 
     StringBuilder log = new StringBuilder();
     errors.forEach(entry -> log.append(command("error", entry, paths)));

@@ -44,7 +44,8 @@ final class JUnitReport implements Report {
     List<Case> cases = new ArrayList<>();
     for (Severity severity : Severity.values()) {
       Status status = result.gate().failOn().includes(severity) ? Status.FAILURE : Status.SKIPPED;
-      Entry.findings(result, severity, paths).forEach(entry -> cases.add(new Case(entry, status)));
+      Entry.findings(result.inReadingOrder(), severity, paths)
+          .forEach(entry -> cases.add(new Case(entry, status)));
     }
     Entry.failingEntries(result).forEach(entry -> cases.add(new Case(entry, Status.FAILURE)));
     Status ofGaps = result.gate().failOnGaps() ? Status.FAILURE : Status.SKIPPED;

@@ -59,18 +59,6 @@ public final class MavenConsoleLines {
     this.sources = new Sources(result);
   }
 
-  /**
-   * Returns the findings that a short log shows: all but the infos past the first few of a rule.
-   */
-  public List<Finding> shownFindings() {
-    return new ShownFindings(result, /* allInfos= */ false).list();
-  }
-
-  /** Returns the line that counts what {@link #shownFindings} leaves out; empty if nothing. */
-  public Optional<String> omittedInfos() {
-    return new ShownFindings(result, /* allInfos= */ false).countOfOmitted(Commands.MAVEN);
-  }
-
   /** Returns {@code /absolute/path:[line,column] rule-name: message}. */
   public String of(Finding finding) {
     return loggedAs(finding.severity(), finding);
@@ -180,7 +168,7 @@ public final class MavenConsoleLines {
    */
   public List<CoverageGap> gapsToWarnOf() {
     NamedItems items = new NamedItems(result);
-    // With failOnGaps, the failure of the build lists them.
+    // With failOnGaps, they are among the FailureCauses.
     AnsweredGaps answered = new AnsweredGaps(result, /* failOnGaps= */ false);
     List<CoverageGap> gaps =
         result.coverage().failingGaps().stream().filter(gap -> !answered.contains(gap)).toList();

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
-import dev.eoslint.analyzer.lint.account.MainCheckAccount;
 import dev.eoslint.analyzer.rule.Finding;
 import dev.eoslint.analyzer.rule.FixDetails;
 import dev.eoslint.analyzer.rule.RelatedSite;
@@ -59,9 +58,7 @@ final class MessageBody {
 
   /** Returns a hint for a message that stands at a cause, where no suppression has an effect. */
   private String whereToSuppress() {
-    return group.cause().isEmpty()
-            || group.rules().contains(MainCheckAccount.RULE)
-            || group.members().stream().anyMatch(member -> member.site().equals(group.site()))
+    return !group.standsApart()
         ? ""
         : labeled(
             "note",

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The findings that a console or build log shows: every error and warning, and the first few infos
- * of each rule. Dozens of similar infos would bury the findings that fail the build.
+ * The findings that a terminal shows: every error and warning, and the first few infos of each
+ * rule. Dozens of similar infos would bury the findings that fail the build.
  */
 final class ShownFindings {
 

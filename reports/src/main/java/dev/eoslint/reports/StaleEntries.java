@@ -40,7 +40,14 @@ record StaleEntries(List<Notice> all) {
     int count = omitted().size();
     return count == 0
         ? Optional.empty()
-        : Optional.of(
-            "Not shown: " + count + " more stale baseline " + (count == 1 ? "entry." : "entries."));
+        : Optional.of("Not shown: %s more stale baseline %s.".formatted(count, noun(count)));
+  }
+
+  static String counted(long count) {
+    return count + " " + noun(count);
+  }
+
+  private static String noun(long count) {
+    return count == 1 ? "entry" : "entries";
   }
 }

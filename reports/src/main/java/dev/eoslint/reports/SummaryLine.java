@@ -41,13 +41,7 @@ final class SummaryLine {
       LintResult result, MessageCounts counts, Optional<Duration> elapsed, Commands commands) {
     StringBuilder line = new StringBuilder(analyzed(result, elapsed));
     line.append(understood(result)).append('\n').append(outcome(result, counts));
-    Severity minimum = result.summary().minimumSeverity();
-    if (minimum == Severity.INFO) {
-      line.append(underStrict(result.countLowered(), commands, result.gate().failOn()));
-    } else if (result.summary().usesKafka()) {
-      line.append(below(minimum, commands));
-    }
-
+    line.append(whatElseToLookFor(result, commands));
     if (result.incomplete()) {
       line.append(" " + PART_NOT_CHECKED + ".");
     }
@@ -140,7 +134,8 @@ final class SummaryLine {
     return tenths / 10 + "." + tenths % 10;
   }
 
-  private static String outcome(LintResult result, MessageCounts counts) {
+  /** Returns the sentences that count the open and the accepted findings. */
+  static String outcome(LintResult result, MessageCounts counts) {
     boolean allChecked =
         result.coverage().gaps().isEmpty() && result.coverage().mainChecks().unchecked().isEmpty();
     if (allChecked && !result.summary().usesKafka() && result.findings().isEmpty()) {
@@ -169,17 +164,32 @@ final class SummaryLine {
             : " Other parts of the project have %s.".formatted(counted(outside, "finding")));
   }
 
+  /** Returns a blank and a sentence on the findings that only another option gives, or nothing. */
+  static String whatElseToLookFor(LintResult result, Commands commands) {
+    Severity minimum = result.summary().minimumSeverity();
+    if (minimum == Severity.INFO) {
+      return underStrict(result, commands);
+    }
+    return result.summary().usesKafka() ? below(minimum, commands) : "";
+  }
+
   private static String below(Severity minimum, Commands commands) {
     String lower = minimum == Severity.ERROR ? "Warnings and infos" : "Infos";
     return " %s were not looked for; see them with %s.".formatted(lower, commands.everySeverity());
   }
 
-  private static String underStrict(int lowered, Commands commands, FailingLevel failOn) {
-    String verb = failOn == FailingLevel.WARNING ? "fail on" : "warn about";
-    return lowered == 0
-        ? ""
-        : " With %s, the run would %s %s."
-            .formatted(commands.strict(), verb, counted(lowered, "more finding"));
+  private static String underStrict(LintResult result, Commands commands) {
+    boolean partial = !result.coverage().partialRules().isEmpty();
+    int lowered = result.countLowered();
+    if (lowered == 0) {
+      return partial ? " With %s, the run looks for more.".formatted(commands.strict()) : "";
+    }
+    return " With %s, the run would %s %s%s."
+        .formatted(
+            commands.strict(),
+            result.gate().failOn() == FailingLevel.WARNING ? "fail on" : "warn about",
+            counted(lowered, "more finding"),
+            partial ? ", and look for others" : "");
   }
 
   private static void addCount(List<String> parts, int count, String noun) {

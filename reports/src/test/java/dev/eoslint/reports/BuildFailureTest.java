@@ -24,7 +24,7 @@ final class BuildFailureTest {
   }
 
   @Test
-  void saysHowToFixAcceptAndBaselineWhatFails() {
+  void givesOneWayToAcceptWhatFails() {
     add("A.java", "class A {}", Severity.WARNING);
     add("B.java", "class B {}", Severity.ERROR);
     add("application.yml", "acks: 0", Severity.WARNING);
@@ -36,18 +36,18 @@ final class BuildFailureTest {
             "The findings are listed above, and in the report 'eoslint.sarif'.",
             "To see why a line is reported: mvn eoslint:why -Deoslint.at=B.java:1",
             "To accept a finding, add a comment, as above line 1 of B.java: // eoslint:ignore[a-rule] REASON",
-            "  or above line 1 of application.yml: # eoslint:ignore[a-rule] REASON",
-            "To accept all current findings, and fail only on new ones: mvn eoslint:baseline");
+            "  or above line 1 of application.yml: # eoslint:ignore[a-rule] REASON");
   }
 
   @Test
-  void gapsAreNamedOnlyIfTheyFail() {
+  void gapsFailOnlyOnRequestAndAreLeftToTheLog() {
     LintResult withGap = result.gap("A.kt").build();
 
     assertThat(failureOf(withGap)).isEmpty();
     assertThat(failureOf(withGap.withGate(gate -> gate.withFailOnGaps(true))))
         .get(STRING)
-        .containsSubsequence("'failOnGaps'", "A.kt:1: Not checked.");
+        .isEqualTo(
+            "eoslint could not check everything, and 'failOnGaps' is set. The places are listed above.");
   }
 
   @Test
@@ -57,7 +57,19 @@ final class BuildFailureTest {
 
     assertThat(message())
         .startsWith("Part of the project was not checked")
-        .containsSubsequence("B.java:1: It cannot be parsed.", "'failOnIncomplete'");
+        .contains("'failOnIncomplete'")
+        .doesNotContain("It cannot be parsed.");
+  }
+
+  @Test
+  void findingThatSaysHowToAcceptItGetsNoSecondWay() {
+    result
+        .file("A.java", "class A {}\n")
+        .finding(ResultBuilder.finding("not-checked", Site.startOf("A.java")));
+    assertThat(message()).doesNotContain("To accept");
+
+    result.notice(Notice.Level.INCOMPLETE, Site.startOf("A.java"), "It cannot be parsed.");
+    assertThat(message()).hasLineCount(1);
   }
 
   @Test

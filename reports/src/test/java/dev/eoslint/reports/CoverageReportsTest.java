@@ -193,12 +193,7 @@ final class CoverageReportsTest {
 
   @Test
   void advisoryGapsFailNoCiReport() throws IOException {
-    assertThat(textFailingOnGaps(new GitHubReport()).lines())
-        .hasSize(2)
-        .allMatch(line -> line.startsWith("::notice "))
-        .last()
-        .asString()
-        .contains("Remedy 0.", "Remedy 1.", "Remedy 2.", "Remedy 3.", "Remedy 4.");
+    assertThat(textFailingOnGaps(new GitHubReport())).isEmpty();
     assertThat(textFailingOnGaps(new JUnitReport()))
         .contains("<skipped")
         .doesNotContain("<failure");

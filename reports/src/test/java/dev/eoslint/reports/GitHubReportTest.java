@@ -1,11 +1,16 @@
 package dev.eoslint.reports;
 
 import static dev.eoslint.reports.ResultBuilder.finding;
+import static dev.eoslint.reports.ResultBuilder.withSeverity;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintResult;
 import dev.eoslint.analyzer.model.Site;
+import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.analyzer.source.Notice;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,18 +40,55 @@ final class GitHubReportTest {
     assertThat(Written.text(new GitHubReport(), result)).contains("line=2,endLine=4,title=");
   }
 
+  @Test
+  void gapIsAnnotatedOnlyIfItFailsTheRun() {
+    LintResult result = new ResultBuilder(root).gap("A.kt").build();
+
+    assertThat(Written.text(new GitHubReport(), result)).isEmpty();
+    assertThat(Written.text(new GitHubReport(), result.withGate(gate -> gate.withFailOnGaps(true))))
+        .startsWith("::error")
+        .endsWith("Not checked.%0AFix: Review it.\n");
+  }
+
   @ParameterizedTest
-  @CsvSource({"false, ::notice", "true, ::error"})
-  void gapIsAnErrorOnlyIfItFailsTheRun(boolean failOnGaps, String command) {
+  @CsvSource({
+    "NEVER, ''",
+    "ERROR, ::error",
+    "WARNING, ::error ::warning",
+    "INFO, ::error ::warning ::notice"
+  })
+  void findingIsAnnotatedOnlyIfItFailsTheRun(FailingLevel failOn, String commands) {
+    ResultBuilder result = new ResultBuilder(root);
+    for (Severity severity : Severity.values()) {
+      result.finding(withSeverity(finding("a-rule", Site.startOf(severity + ".java")), severity));
+    }
+
+    assertThat(
+            Written.text(
+                    new GitHubReport(), result.build().withGate(gate -> gate.withFailOn(failOn)))
+                .lines()
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(commands);
+  }
+
+  @Test
+  void unreadFileHasOneAnnotationAndNoneIfItMayPass() {
+    Site file = Site.startOf("A.java");
+    ResultBuilder result =
+        new ResultBuilder(root).notice(Notice.Level.INCOMPLETE, file, "It cannot be parsed.");
+
+    assertThat(Written.text(new GitHubReport(), result.build())).startsWith("::error");
     assertThat(
             Written.text(
                 new GitHubReport(),
-                new ResultBuilder(root)
-                    .gap("A.kt")
-                    .build()
-                    .withGate(gate -> gate.withFailOnGaps(failOnGaps))))
-        .startsWith(command)
-        .endsWith("Not checked.%0AFix: Review it.\n");
+                result.build().withGate(gate -> gate.withFailOnIncomplete(false))))
+        .isEmpty();
+    assertThat(Written.text(new GitHubReport(), result.gap("A.java").build())).hasLineCount(1);
+    assertThat(
+            Written.text(new GitHubReport(), result.finding(finding("not-checked", file)).build()))
+        .hasLineCount(1)
+        .contains("title=not-checked");
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Makes results of runs over files that it writes. */
@@ -160,6 +161,14 @@ final class ResultBuilder {
 
   ResultBuilder gap(CoverageGap gap) {
     coverage = coverage.withGaps(Stream.concat(coverage.gaps().stream(), Stream.of(gap)).toList());
+    return this;
+  }
+
+  /** Says that a rule could have more findings in code that was not searched. */
+  ResultBuilder partial(String rule) {
+    coverage =
+        new Coverage(
+            0, 0, 0, 0, 0, coverage.gaps(), 0, List.of(), Set.of(rule), coverage.mainChecks());
     return this;
   }
 

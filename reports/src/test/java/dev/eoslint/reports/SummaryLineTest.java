@@ -40,6 +40,12 @@ final class SummaryLineTest {
   }
 
   @Test
+  void saysThatStrictModeLooksForMoreIfSomeCodeWasNotSearched() {
+    assertThat(summary(new ResultBuilder(root).partial("a-rule").build()))
+        .endsWith("No findings. With --strict, the run looks for more.");
+  }
+
+  @Test
   void saysThatATreeDoesNotUseKafka() {
     LintResult result =
         new ResultBuilder(root).summary(TestResults.summary(1, 0, 0, false)).build();
