@@ -17,7 +17,6 @@ import org.apache.maven.plugin.MojoExecutionException;
  */
 final class BuildCheck {
 
-  private final GoalSettings settings;
   private final List<ResolvedModule> modules;
   private final Outputs outputs;
   private final Set<Path> writtenReports = ConcurrentHashMap.newKeySet();
@@ -25,15 +24,9 @@ final class BuildCheck {
   private final AtomicBoolean summarized = new AtomicBoolean();
 
   /** Creates a check of {@code modules}, which have the jars that the analysis gets. */
-  BuildCheck(GoalSettings settings, List<ResolvedModule> modules, Outputs outputs) {
-    this.settings = settings;
+  BuildCheck(List<ResolvedModule> modules, Outputs outputs) {
     this.modules = List.copyOf(modules);
     this.outputs = outputs;
-  }
-
-  /** Returns what holds for a module that does not set the parameters itself. */
-  GoalSettings settings() {
-    return settings;
   }
 
   /**

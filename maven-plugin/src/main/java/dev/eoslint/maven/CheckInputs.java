@@ -25,7 +25,6 @@ record CheckInputs(Reactor reactor, Path startFolder, AnalysisOptions options, S
                         .toTranscript()));
     return new CheckJob(
         this,
-        settings,
         settings.readLibraries() ? libraries.addedTo(reactor.resolved()) : reactor.resolved(),
         libraries.cache());
   }

@@ -18,11 +18,7 @@ import java.util.stream.Collectors;
  * @param modules the modules with their jars
  * @param libraryCache the folder for what is derived from jars
  */
-record CheckJob(
-    CheckInputs inputs,
-    GoalSettings settings,
-    List<ResolvedModule> modules,
-    Optional<Path> libraryCache)
+record CheckJob(CheckInputs inputs, List<ResolvedModule> modules, Optional<Path> libraryCache)
     implements Serializable {
 
   CachedRun runIn(ResultCache cache) {
@@ -60,6 +56,6 @@ record CheckJob(
   }
 
   BuildCheck checkWith(Outputs outputs) {
-    return new BuildCheck(settings, modules, outputs);
+    return new BuildCheck(modules, outputs);
   }
 }

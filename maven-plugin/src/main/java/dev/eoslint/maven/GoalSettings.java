@@ -1,26 +1,22 @@
 package dev.eoslint.maven;
 
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.reports.cache.Transcript;
 import java.io.Serializable;
 
 /** The settings that the goal needs before it can look for an earlier result. */
-record GoalSettings(FailingLevel failOn, boolean readLibraries) implements Serializable {
+record GoalSettings(boolean readLibraries) implements Serializable {
 
   static GoalSettings of(LintSettings settings) {
-    return new GoalSettings(settings.gate().failOn(), settings.libraries().read());
+    return new GoalSettings(settings.libraries().read());
   }
 
   static GoalSettings of(Transcript stored) {
-    return new GoalSettings(
-        FailingLevel.valueOf(stored.text("failOn").orElseThrow()),
-        Boolean.parseBoolean(stored.text("readLibraries").orElseThrow()));
+    return new GoalSettings(Boolean.parseBoolean(stored.text("readLibraries").orElseThrow()));
   }
 
   Transcript toTranscript() {
     Transcript stored = new Transcript();
-    stored.add("failOn", failOn.name());
     stored.add("readLibraries", Boolean.toString(readLibraries));
     return stored;
   }

@@ -3,7 +3,6 @@ package dev.eoslint.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.eoslint.analyzer.check.Comparison;
-import dev.eoslint.analyzer.lint.FailingLevel;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.rule.Severity;
 import dev.eoslint.analyzer.source.CompiledClasses;
@@ -135,15 +134,13 @@ final class CheckInputsTest {
 
   @Test
   void settingsHoldInAReusedBuild() throws Exception {
-    Files.writeString(
-        root.resolve(".eoslint.yml"), "failOn: info\nfailOnGaps: true\nreadLibraries: false\n");
+    Files.writeString(root.resolve(".eoslint.yml"), "readLibraries: false\n");
     jars =
         module -> {
           throw new AssertionError("Jars are fetched.");
         };
 
     assertMissThenHit();
-    assertThat(build().settings()).isEqualTo(new GoalSettings(FailingLevel.INFO, false));
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.lint.LintResult;
-import dev.eoslint.analyzer.lint.LintSettings;
 import dev.eoslint.analyzer.lint.RuleSelection;
 import dev.eoslint.analyzer.lint.TestResults;
 import dev.eoslint.analyzer.model.Counterexample;
@@ -127,9 +126,7 @@ final class Results {
 
   /** Returns a check that has this result and uses no cache. */
   static BuildCheck check(LintResult result, Reactor reactor) {
-    LintSettings settings = LintSettings.defaults();
     return new BuildCheck(
-        GoalSettings.of(settings),
         List.of(),
         new LocalOutputs(
             ResultCache.OFF.run(), () -> new BuildAnalysis(result, reactor, Duration.ZERO)));
