@@ -47,7 +47,7 @@ done <<<"${INPUT_ARGUMENTS:-}"
 
 # A single run does not repay filling a cache.
 export EOSLINT_CACHE=${EOSLINT_CACHE:-off}
-export EOSLINT_LAYOUT=${EOSLINT_LAYOUT:-terminal}
+export EOSLINT_LAYOUT=${EOSLINT_LAYOUT:-log}
 exit_code=0
 "${INPUT_COMMAND:-$GITHUB_ACTION_PATH/eoslint}" check "${arguments[@]}" -- "${INPUT_PATH:-.}" ||
   exit_code=$?

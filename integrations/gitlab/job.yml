@@ -7,7 +7,7 @@ eoslint:
   image: maven:3-eclipse-temurin-25
   variables:
     EOSLINT_JAR_URL: https://YOUR-MAVEN-REPOSITORY/dev/eoslint/eoslint-cli/VERSION/eoslint-cli-VERSION-all.jar
-    EOSLINT_LAYOUT: terminal
+    EOSLINT_LAYOUT: log
     # More arguments, such as --strict to also warn on weaker evidence.
     EOSLINT_ARGUMENTS: ''
   script:
