@@ -1,5 +1,7 @@
 package dev.eoslint.analyzer.checker;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.eoslint.analyzer.checker.machine.Durable;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.program.Step;
@@ -28,8 +30,9 @@ final class PassedChecks {
     Map<Durable.Key, Durable.Row> left = first.state().rows();
     left.keySet().forEach(key -> written.add(withoutKeySpace(key.store())));
     written.addAll(first.storesOfChangedEntities());
+    List<Durable.Key> unnamed = left.keySet().stream().filter(it -> isUnnamed(it.store())).toList();
     List<Step> passed =
-        second.reached().stream().filter(call -> isAnsweredFrom(left, call)).toList();
+        second.reached().stream().filter(call -> isAnsweredFrom(left, unnamed, call)).toList();
     Set<Step> done = History.counts(first.events(), 1).keySet();
     History.counts(second.events(), 1).keySet().stream()
         .filter(done::contains)
@@ -50,12 +53,16 @@ final class PassedChecks {
   /**
    * Returns whether a call asks a store, and its simulated answer reflects what the first run has
    * left. A claim changes its own answer unless it is released again.
+   *
+   * @param unnamed the rows of unnamed stores. No others can hide the mark of a named store
    */
-  private static boolean isAnsweredFrom(Map<Durable.Key, Durable.Row> left, Step call) {
+  private static boolean isAnsweredFrom(
+      Map<Durable.Key, Durable.Row> left, List<Durable.Key> unnamed, Step call) {
     String store = storeOf(call).orElse(null);
     if (store == null
-        || left.entrySet().stream()
-            .anyMatch(row -> mayHideMark(row.getKey().store(), row.getValue(), store))) {
+        || (isUnnamed(store) ? left.keySet() : unnamed)
+            .stream()
+                .anyMatch(key -> mayHideMark(key.store(), requireNonNull(left.get(key)), store))) {
       return false;
     }
     Durable.Row own = left.get(new Durable.Key(store, 0));

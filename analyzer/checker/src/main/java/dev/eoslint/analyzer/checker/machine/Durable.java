@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
@@ -16,11 +17,32 @@ import org.pcollections.PMap;
  * The simulated state that survives a crash, and from which the restarted process begins: the
  * committed offsets and the rows written to other systems.
  *
+ * @param rowsHash the hash code of {@code rows}. The search compares each state of a run with the
+ *     next, and this tells them apart without a walk over all rows
  * @param committed the group's offset in each partition
  * @param stored the offset that a database holds for each partition; negative if it has none
  */
-public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Row> rows) {
+public record Durable(
+    int rowsHash, List<Integer> committed, List<Integer> stored, Map<Key, Row> rows) {
   public static final Durable EMPTY = new Durable(List.of(0, 0), List.of(-1, -1), Map.of());
+
+  public Durable(List<Integer> committed, List<Integer> stored, Map<Key, Row> rows) {
+    this(rows.hashCode(), committed, stored, rows);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object object) {
+    return object instanceof Durable other
+        && rowsHash == other.rowsHash
+        && committed.equals(other.committed)
+        && stored.equals(other.stored)
+        && rows.equals(other.rows);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(rowsHash, committed, stored);
+  }
 
   /** The row of one record in one store. */
   public record Key(String store, int record) {}
@@ -58,17 +80,25 @@ public record Durable(List<Integer> committed, List<Integer> stored, Map<Key, Ro
   }
 
   Durable committing(int partition, int offset) {
-    return new Durable(with(committed, partition, offset), stored, rows);
+    return new Durable(rowsHash, with(committed, partition, offset), stored, rows);
   }
 
   Durable storing(int partition, int offset) {
-    return new Durable(committed, with(stored, partition, offset), rows);
+    return new Durable(rowsHash, committed, with(stored, partition, offset), rows);
   }
 
   Durable writing(Key key, Row row) {
+    Row before = rows.get(key);
+    if (row.equals(before)) {
+      return this;
+    }
+    int hash =
+        rowsHash
+            + Map.entry(key, row).hashCode()
+            - (before == null ? 0 : Map.entry(key, before).hashCode());
     // A run keeps its state after each write, so the states must share their rows.
     PMap<Key, Row> shared = rows instanceof PMap<Key, Row> own ? own : HashTreePMap.from(rows);
-    return new Durable(committed, stored, shared.plus(key, row));
+    return new Durable(hash, committed, stored, shared.plus(key, row));
   }
 
   private static List<Integer> with(List<Integer> offsets, int partition, int offset) {
