@@ -56,6 +56,9 @@ final class KnownTexts {
   private final IdentityHashMap<Expression, List<MethodSymbol>> calledHelpers =
       new IdentityHashMap<>();
 
+  private final IdentityHashMap<Variable, List<TypedExpression>> appended = new IdentityHashMap<>();
+  private final Map<String, Boolean> secretNames = new HashMap<>();
+
   private final Set<Object> open = new HashSet<>();
   private int spent;
 
@@ -132,9 +135,12 @@ final class KnownTexts {
     return listed(texts.stream());
   }
 
-  private static boolean isSecret(String name) {
-    return SecretNames.isSecret(name)
-        || AUTHORIZATION.matcher(name.toLowerCase(Locale.ROOT)).matches();
+  private boolean isSecretName(String name) {
+    return secretNames.computeIfAbsent(name, SecretNames::isSecret);
+  }
+
+  private boolean isSecret(String name) {
+    return isSecretName(name) || AUTHORIZATION.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 
   private String concatenation(Bound sum) {
@@ -176,7 +182,7 @@ final class KnownTexts {
   }
 
   private String inputsOf(Bound call) {
-    boolean secret = call.expression().methodName().filter(KnownTexts::isSecret).isPresent();
+    boolean secret = call.expression().methodName().filter(this::isSecret).isPresent();
     return listed(
         Stream.of(call.receiver().map(this::of).orElse(""), secret ? "" : allOf(call.arguments())));
   }
@@ -194,7 +200,7 @@ final class KnownTexts {
   }
 
   private String valueOf(Variable variable, Supplier<String> value) {
-    return SecretNames.isSecret(variable.name()) ? "" : value.get();
+    return isSecretName(variable.name()) ? "" : value.get();
   }
 
   /**
@@ -251,16 +257,23 @@ final class KnownTexts {
   }
 
   /** Returns the arguments of all {@code append} calls on a local {@code StringBuilder}. */
-  private static List<Bound> appendedTo(LocalSymbol builder, Bound use) {
+  private List<Bound> appendedTo(LocalSymbol builder, Bound use) {
     if (!builder.declaration().type().simpleName().matches("StringB(?:uilder|uffer)|var")) {
       return List.of();
     }
-    return use.code().method().stream()
+    return appended
+        .computeIfAbsent(builder.declaration(), _ -> appendedIn(use.code(), builder))
+        .stream()
+        .map(use::beside)
+        .toList();
+  }
+
+  private static List<TypedExpression> appendedIn(TypedExpression use, LocalSymbol builder) {
+    return use.method().stream()
         .flatMap(method -> method.partsOf(Expression.Call.class))
         .filter(call -> call.expression().isCallOf("append"))
         .filter(call -> startOf(call).names(builder.declaration()))
         .flatMap(TypedExpression::arguments)
-        .map(use::beside)
         .toList();
   }
 
