@@ -160,13 +160,16 @@ public final class Checker {
     LintResult result = lint(atAnyConfidence(), revisions);
     CurrentFindings keys = keysOf(result);
     BaselineMatch match = match(entries, keys, result);
-    MergeBaseRun run = new MergeBaseRun(revisions, linter.catalogue(), request, result);
     MergeBaseRun.Outcome earlier = MergeBaseRun.Outcome.NONE;
     // Accepted findings are compared too, since their entries may have been stale there.
     List<Finding> shown = result.unfolded().stream().filter(shownIn(result)).toList();
+    boolean vague =
+        shown.stream().filter(match::accepts).anyMatch(Predicate.not(match::acceptsForCertain));
+    // An entry without a severity must not accept a warning that was an info in the merge base.
+    MergeBaseRun run =
+        new MergeBaseRun(
+            revisions, linter.catalogue(), vague ? request.searchingForInfos() : request, result);
     if (base.isPresent() && !shown.isEmpty()) {
-      boolean vague =
-          shown.stream().filter(match::accepts).anyMatch(Predicate.not(match::acceptsForCertain));
       earlier =
           comparesVerdicts
               ? run.compare(base.get(), keys, progress)

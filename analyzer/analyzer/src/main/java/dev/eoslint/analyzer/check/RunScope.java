@@ -54,10 +54,13 @@ final class RunScope {
     this.partial =
         result.coverage().partialRules().stream()
             .map(SiblingRules::generalOf)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    if (!partial.isEmpty()) {
+      partial.add(UNUSED_SUPPRESSION);
+    }
     boolean allRan =
         catalogue.onByDefault().stream()
-            .allMatch(rule -> isFinished(rule) || rule.equals(MainCheckAccount.RULE));
+            .allMatch(rule -> rules.contains(rule) || rule.equals(MainCheckAccount.RULE));
     if (!allRan || minimum != Severity.INFO) {
       rules.remove(UNUSED_SUPPRESSION);
     }
@@ -104,13 +107,16 @@ final class RunScope {
   }
 
   /**
-   * A run finds all that reaches its minimum severity. An entry without a severity may be for an
-   * info, so it needs a rule that has left nothing out.
+   * Returns whether the run has looked for the finding of an entry. It finds all warnings and
+   * errors that reach its minimum, but all infos only of a rule that has left nothing out. An entry
+   * without a severity may be for an info.
    */
   private boolean isLookedFor(FindingKey entry) {
-    return entry.extent().isPresent()
-        ? severityOf(entry).isAtLeast(minimum)
-        : isFinished(entry.rule());
+    if (entry.extent().isEmpty()) {
+      return isFinished(entry.rule());
+    }
+    Severity severity = severityOf(entry);
+    return severity.isAtLeast(minimum) && (severity != Severity.INFO || isFinished(entry.rule()));
   }
 
   /** Returns the severity that the finding of an entry would have in this run. */

@@ -163,7 +163,7 @@ final class FixRun {
     edited.forEach((path, text) -> buffers.put(snapshot(path).location(), text));
     return new Checker(linter, request.withBuffers(buffers))
         .restrictedTo(options.files())
-        .lintingWith(each -> session.lint(each, progress))
+        .lintingWith(each -> session.lintUnfiltered(each, progress))
         .run(new Comparison(options.baseline(), Optional.empty()));
   }
 

@@ -59,7 +59,7 @@ public record InboxWriter(
    */
   public InboxOutcome write(Progress progress) throws CheckException {
     LintResult result =
-        new Checker(linter, request)
+        new Checker(linter, request.searchingForInfos())
             .restrictedTo(files)
             .withProgress(progress)
             .run(new Comparison(/* baseline= */ false, Optional.empty()));

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  *     unknown}
  * @param gapsWithFinding the gaps of verdicts whose problem a finding or a headline gap reports, in
  *     natural order; they are not among {@code gaps}
- * @param partialRules the rules that may have findings below the minimum severity, which the result
- *     lacks
+ * @param partialRules the rules that may have findings which the result lacks: those below the
+ *     minimum severity, and infos in code that was not searched
  * @param mainChecks how each transactional client, transaction and call has ended
  */
 @Api

@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.lint;
 
 import dev.eoslint.analyzer.model.Demand;
+import dev.eoslint.analyzer.model.EvidenceClass;
 import dev.eoslint.analyzer.model.Flow;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.model.Site;
@@ -12,6 +13,7 @@ import dev.eoslint.analyzer.rule.Severity;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +27,7 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
    * @param promised whether a comment or a setting promises a guarantee
    */
   Demand initial(boolean promised) {
-    boolean wantsInfos = settings.minimumSeverity() == Severity.INFO;
+    boolean wantsInfos = wantsInfos();
     if ((wantsInfos && !settings.selective())
         || promised
         || settings.strict()
@@ -46,6 +48,7 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
     List<Finding> wanted =
         findings.stream()
             .filter(finding -> finding.severity().isAtLeast(settings.minimumSeverity()))
+            .filter(finding -> finding.severity() != Severity.INFO || wantsInfos())
             .filter(finding -> !needsOf(finding.rule(), true).isEmpty())
             .toList();
     return demand.and(
@@ -73,6 +76,26 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
     return names()
         .filter(rule -> !Collections.disjoint(needsOf(rule, true), skipped))
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns whether an info lacks a counterexample only because its flows were not searched. The
+   * search might refute it, as by finding a duplicate check, so it is not reported.
+   */
+  static boolean awaitsSearch(Finding finding, List<Flow> flows) {
+    if (finding.severity() != Severity.INFO
+        || !finding.evidence().equals(Optional.of(EvidenceClass.UNCONFIRMED))) {
+      return false;
+    }
+    List<Flow> running =
+        flows.stream().filter(flow -> FlowPlaces.isWorkOf(finding.site(), flow)).toList();
+    return !running.isEmpty() && running.stream().noneMatch(flow -> flow.review().isSearched());
+  }
+
+  private boolean wantsInfos() {
+    return settings.minimumSeverity() == Severity.INFO
+        && (settings.searchesForInfos()
+            || settings.gate().failOn().lowestToActOn() == Severity.INFO);
   }
 
   private Stream<String> names() {

@@ -66,7 +66,13 @@ public record LintRequest(
 
   /** Returns this request with a verdict for every pipeline, whatever findings it asks for. */
   public LintRequest forVerdicts() {
-    return withSettings(settings.withMinimumSeverity(Severity.INFO).withSelective(false));
+    return withSettings(settings.withMinimumSeverity(Severity.INFO).withSelective(false))
+        .searchingForInfos();
+  }
+
+  /** Returns this request with {@link LintSettings#searchingForInfos}. */
+  public LintRequest searchingForInfos() {
+    return withSettings(settings.searchingForInfos());
   }
 
   /** Returns this request with another {@link #home}. */

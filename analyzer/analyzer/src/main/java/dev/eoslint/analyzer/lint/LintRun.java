@@ -200,10 +200,9 @@ final class LintRun {
                 .noneMatch(each -> each.site().equals(notice.site())));
     CoverageSurvey survey = new CoverageSurvey(sources, selection::contains);
     VerdictGaps listed = survey.listed(read, notices, verdicts.flows(), verdicts.reported());
+    Set<String> partialRules = demands.unfinished(amongPeers.flows());
     Coverage coverage =
-        survey
-            .of(read.application(), listed, verdicts.reported())
-            .withPartialRules(demands.unfinished(amongPeers.flows()));
+        survey.of(read.application(), listed, verdicts.reported()).withPartialRules(partialRules);
     boolean usesKafka = read.usesKafka() || coverage.hasUnsupportedCode();
     Optional<SkippedKafkaFile> skipped =
         usesKafka ? Optional.empty() : reader.skippedKafkaFile(sources);
@@ -222,7 +221,8 @@ final class LintRun {
                 judged,
                 mainChecks(
                     read, deployed, withGapsOfLibraries(coverage, read, sources, verdicts), judged),
-                allRead);
+                allRead,
+                partialRules);
     Suppressions divided = silenced.findings();
     MainCheckAccount account =
         silenced
@@ -231,7 +231,11 @@ final class LintRun {
                 finding -> owners.isSelected(finding, selection::contains),
                 site -> selection.contains(site.file()),
                 place -> owners.uncheckedFor(place).stream().anyMatch(selection::contains));
-    List<Finding> open = divided.open().stream().filter(this::isEnabled).toList();
+    List<Finding> open =
+        divided.open().stream()
+            .filter(this::isEnabled)
+            .filter(finding -> !Demands.awaitsSearch(finding, amongPeers.flows()))
+            .toList();
     Mistakes mistakes =
         new Mistakes(
             amongPeers, runner.problems(), runner.byDefault(), profiles, read.lacksLibraries());

@@ -79,14 +79,17 @@ public final class LintSession {
     return run(request, files, until(cancelled));
   }
 
-  /** Lints like {@link Linter#lint(LintRequest, Progress)}. */
+  /**
+   * Lints like {@link Linter#lint(LintRequest, Progress)}. It searches more than a check does,
+   * because callers of the Java API read the verdicts of all pipelines from the result.
+   */
   public synchronized LintResult lint(LintRequest request, Progress progress) {
-    return lintUnfiltered(request, progress)
+    return lintUnfiltered(request.searchingForInfos(), progress)
         .withMinimumSeverity(request.settings().minimumSeverity());
   }
 
   /** Also returns the findings below the minimum severity that the run has met on its way. */
-  LintResult lintUnfiltered(LintRequest request, Progress progress) {
+  public LintResult lintUnfiltered(LintRequest request, Progress progress) {
     return run(request, file -> true, progress);
   }
 

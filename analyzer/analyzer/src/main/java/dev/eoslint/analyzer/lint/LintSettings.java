@@ -44,6 +44,7 @@ import java.util.stream.Collectors;
  * @param minimumSeverity findings of a lower severity are neither looked for nor reported
  * @param selective whether the rules were chosen for this run alone, so that pipelines which none
  *     of them needs may stay without a verdict
+ * @param searchesForInfos whether the run also searches code in which only infos can be found
  * @param selectedRules the rules that this run selects by their own names, not through a group
  */
 @Api
@@ -63,6 +64,7 @@ public record LintSettings(
     boolean strict,
     Severity minimumSeverity,
     boolean selective,
+    boolean searchesForInfos,
     Set<String> selectedRules) {
 
   /** Copies the collections. */
@@ -93,6 +95,7 @@ public record LintSettings(
         LibrarySettings.DEFAULT,
         false,
         Severity.INFO,
+        false,
         false,
         Set.of());
   }
@@ -136,6 +139,11 @@ public record LintSettings(
   /** Returns these settings with or without the verdicts that no active rule needs. */
   public LintSettings withSelective(boolean on) {
     return with(copy -> copy.selective = on);
+  }
+
+  /** Returns these settings for a run that looks for all infos that reach the minimum severity. */
+  public LintSettings searchingForInfos() {
+    return with(copy -> copy.searchesForInfos = true);
   }
 
   /** Returns these settings for an application that runs with this version of Kafka's clients. */
@@ -182,7 +190,7 @@ public record LintSettings(
     // Selecting the main checks must not hide what they could not decide.
     kept.add(MainCheckAccount.RULE);
     Set<String> byName = names.stream().filter(catalogue::contains).collect(Collectors.toSet());
-    LintSettings selected = with(copy -> copy.selectedRules = byName);
+    LintSettings selected = with(copy -> copy.selectedRules = byName).searchingForInfos();
     for (String name : catalogue.names()) {
       if (turnedOn.contains(name)) {
         selected = selected.withRuleOn(name);
@@ -269,6 +277,7 @@ public record LintSettings(
         copy.strict,
         copy.minimumSeverity,
         copy.selective,
+        copy.searchesForInfos,
         copy.selectedRules);
   }
 
@@ -287,6 +296,7 @@ public record LintSettings(
     LibrarySettings libraries = libraries();
     boolean strict = strict();
     boolean selective = selective();
+    boolean searchesForInfos = searchesForInfos();
     Set<String> selectedRules = selectedRules();
     Severity minimumSeverity = minimumSeverity();
   }

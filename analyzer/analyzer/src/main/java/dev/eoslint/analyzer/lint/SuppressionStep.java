@@ -37,8 +37,10 @@ record SuppressionStep(
    * Divides findings and items into open and suppressed ones.
    *
    * @param allRead whether the analysis is complete, so that a suppression can be called unused
+   * @param partialRules the rules for whose infos not all code was searched
    */
-  Result run(List<Finding> judged, MainCheckAccount account, boolean allRead) {
+  Result run(
+      List<Finding> judged, MainCheckAccount account, boolean allRead, Set<String> partialRules) {
     List<SharedCause> causes = account.surveyed() ? SharedCause.allIn(read) : List.of();
     ListenerPlaces listeners = ListenerPlaces.of(account.unchecked(), read, sources, adviser);
     Set<String> files =
@@ -66,6 +68,7 @@ record SuppressionStep(
           UnusedSuppression.in(
               suppressions,
               runner.problems().keySet(),
+              partialRules,
               read.lacksLibraries().or(awaitsKotlin()),
               new StaleSuppressions(read.application(), sources));
       suppressions.divide(runner.findings(UnusedSuppression.class, unused));

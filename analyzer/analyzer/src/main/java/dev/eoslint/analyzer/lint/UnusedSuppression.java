@@ -5,6 +5,7 @@ import dev.eoslint.analyzer.rule.Confidence;
 import dev.eoslint.analyzer.rule.Problem;
 import dev.eoslint.analyzer.rule.RuleInfo;
 import dev.eoslint.analyzer.rule.Severity;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -26,11 +27,13 @@ final class UnusedSuppression {
    * Returns the problems.
    *
    * @param judged the names of the rules that ran to their end; of others nothing is known
+   * @param partial those of them that may have an info in code that was not searched
    * @param lacksLibraries whether a run with a class path may need the suppressions of a file
    */
   static List<Problem> in(
       Suppressions suppressions,
       Set<String> judged,
+      Set<String> partial,
       Predicate<String> lacksLibraries,
       StaleSuppressions stale) {
     return suppressions.all().stream()
@@ -38,6 +41,9 @@ final class UnusedSuppression {
             suppression.rules().stream()
                 .filter(rule -> judged.containsAll(rule.rules()) && !suppressions.isUsed(rule))
                 .filter(rule -> !lacksLibraries.test(rule.site().file()))
+                .filter(rule ->
+                    Collections.disjoint(partial, rule.rules())
+                        || stale.isCertain(rule, suppression.scope()))
                 .map(rule ->
                     problem(rule)
                         .withSeverity(

@@ -172,7 +172,7 @@ final class PipelineJudge {
                 Grounds.Doubt.LOSS_AND_DUPLICATE,
                 pipeline.first().entry(),
                 "This pipeline was not checked, since it cannot have a finding that the run asks for.",
-                "Run without a minimum severity and without a selection of rules.")
+                "See its guarantee on the map, which checks every pipeline.")
             .and(new Grounds(List.of(), List.of(), List.of(), unread)));
   }
 

@@ -117,6 +117,7 @@ final class SettingsFileTest {
                 false,
                 Severity.INFO,
                 false,
+                false,
                 Set.of()));
   }
 

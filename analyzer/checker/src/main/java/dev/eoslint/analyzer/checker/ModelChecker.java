@@ -6,7 +6,6 @@ import dev.eoslint.analyzer.checker.machine.Fault;
 import dev.eoslint.analyzer.checker.machine.Run;
 import dev.eoslint.analyzer.checker.machine.RunEvent;
 import dev.eoslint.analyzer.checker.machine.Scenario;
-import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.checker.program.Program;
 import dev.eoslint.analyzer.checker.program.Step;
 import dev.eoslint.analyzer.model.Site;
@@ -28,30 +27,15 @@ import java.util.Set;
  * it covers each branch and each fault once.
  */
 public final class ModelChecker {
-  /** Past this many routes, one is only tried if it takes a branch that no other has taken. */
-  private static final int COMBINED_ROUTES = 16;
-
   /** Each fault of a smaller class is tried, since leaving some out would save little. */
   private static final int SMALLEST_CLASS = 5;
 
   private final int smallestClass;
   private final ScenarioRunner runner;
   private final Judge judge;
-  private final List<BranchChoices> routes = new ArrayList<>(List.of(BranchChoices.USUAL));
-  private final Set<BranchChoices> queued = new HashSet<>(routes);
-  private final Set<Choice> choices = new HashSet<>();
-  private final Set<Arm> arms = new HashSet<>();
   private final Set<Fault> injected = new HashSet<>();
-  private final Set<Arm> armsAfterFaults = new HashSet<>();
-  private final Set<List<RunEvent>> histories = new HashSet<>();
+  private final Set<Routes.Arm> armsAfterFaults = new HashSet<>();
   private final Map<Scenario, Boolean> reactsAlike = new HashMap<>();
-
-  /** One outcome of the condition at a site, whatever it is applied to. */
-  private record Arm(Site site, boolean taken) {
-    static Arm opposite(Choice choice) {
-      return new Arm(choice.site(), !choice.taken());
-    }
-  }
 
   ModelChecker(ScenarioRunner runner, int smallestClass) {
     this.smallestClass = smallestClass;
@@ -59,51 +43,29 @@ public final class ModelChecker {
     this.judge = new Judge(runner);
   }
 
-  /**
-   * Searches with one call of the listener first, and again with several if it keeps state between
-   * calls.
-   */
+  /** Searches a program for all losses and duplicates. */
   public static Result check(Program program) {
-    return check(program, SearchBudget.FULL, () -> {});
+    return check(program, () -> {});
   }
 
   /**
    * Like {@link #check(Program)}; {@code checkpoint} precedes each run, and may throw to cancel.
    */
-  public static Result check(Program program, SearchBudget budget, Runnable checkpoint) {
-    ScenarioRunner first =
-        new ScenarioRunner(program, commitsEachCall(program), budget, checkpoint);
-    Result result = new ModelChecker(first, SMALLEST_CLASS).search();
-    return first.needsMoreCalls()
-        ? new ModelChecker(new ScenarioRunner(program, false, budget, checkpoint), SMALLEST_CLASS)
-            .search()
-        : result;
-  }
-
-  private static boolean commitsEachCall(Program program) {
-    return !program.code().usesOffsets()
-        && program
-            .container()
-            .filter(it -> it.commit() == Container.Commit.ON_RETURN && it.task().isEmpty())
-            .filter(it -> !it.signature().parameters().containsValue(Container.Header.OFFSET))
-            .isPresent();
+  public static Result check(Program program, Runnable checkpoint) {
+    return ScenarioRunner.withEnoughCalls(
+        program, checkpoint, runner -> new ModelChecker(runner, SMALLEST_CLASS).search());
   }
 
   Result search() {
-    Set<BranchChoices> covering = new HashSet<>(routes);
+    Routes routes = new Routes(runner);
     List<Scenario> explored = new ArrayList<>();
-    for (int index = 0; index < routes.size() && judge.withinBudget(); index++) {
-      BranchChoices route = routes.get(index);
-      if (isWorthExploring(route, covering)) {
-        Scenario scenario = runner.scenario(route);
-        Run run = runner.run(scenario);
-        run.choices().forEach(choice -> branch(route, choice, covering));
-        judge.faultless(scenario, run);
-        if (explored.stream().noneMatch(other -> run.isLike(runner.run(other)))
-            || hasUntriedFault(scenario, run)) {
-          explore(scenario, run);
-          explored.add(scenario);
-        }
+    while (routes.next(judge::withinBudget).orElse(null)
+        instanceof Routes.Faultless(Scenario scenario, Run run)) {
+      judge.faultless(scenario, run);
+      if (explored.stream().noneMatch(other -> run.isLike(runner.run(other)))
+          || hasUntriedFault(scenario, run)) {
+        explore(scenario, run);
+        explored.add(scenario);
       }
     }
     // Code that handles a whole poll can harm a record at one position in it and spare the others.
@@ -176,37 +138,6 @@ public final class ModelChecker {
         .filter(fault -> fault.kind() == Fault.Kind.THROWS && fault.records() == 1)
         .findFirst()
         .ifPresent(fault -> inject(scenario.with(fault), run));
-  }
-
-  /**
-   * In a large program, a route is explored only if a cheap run on one record shows new events:
-   * most branches only compute values.
-   */
-  private boolean isWorthExploring(BranchChoices route, Set<BranchChoices> covering) {
-    if (!runner.isCheap() && !covering.contains(route)) {
-      return false;
-    }
-    Run alone = runner.run(runner.alone(route.settlingAs(route)));
-    if (histories.add(alone.events()) || runner.isCheap() || route.dependsOn(Choice.Kind.LOAD)) {
-      return true;
-    }
-    alone.choices().forEach(choice -> branch(route, choice, covering));
-    return false;
-  }
-
-  private void branch(BranchChoices route, Choice choice, Set<BranchChoices> covering) {
-    if (route.choices().containsKey(choice.symbol())) {
-      return;
-    }
-    BranchChoices other = route.against(choice);
-    if (arms.add(Arm.opposite(choice))) {
-      covering.add(other);
-    }
-    if (!queued.contains(other)
-        && (choices.add(choice) || routes.size() < COMBINED_ROUTES || covering.contains(other))) {
-      queued.add(other);
-      routes.add(other);
-    }
   }
 
   private void explore(Scenario scenario, Run run) {
@@ -290,7 +221,7 @@ public final class ModelChecker {
     for (Choice choice : run.choices()) {
       if (isOfFailure(choice, run, without)
           && !scenario.route().choices().containsKey(choice.symbol())
-          && (armsAfterFaults.add(Arm.opposite(choice)) || runner.isCheap())
+          && (armsAfterFaults.add(Routes.Arm.opposite(choice)) || runner.isCheap())
           && judge.withinBudget()) {
         Scenario other = scenario.with(scenario.route().against(choice));
         judge.judge(other, runner.run(other));

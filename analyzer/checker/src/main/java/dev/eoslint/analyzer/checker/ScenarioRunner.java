@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +25,19 @@ import org.jspecify.annotations.Nullable;
  * nodes against the budget of the whole search.
  */
 final class ScenarioRunner {
+  /** The nodes that all runs of one program may evaluate together. */
+  static final long MOST_NODES = 6_000_000;
+
+  /**
+   * The fields of objects and events of runs that the search may visit besides. One node can lead
+   * to thousands of them.
+   */
+  private static final long MOST_VISITS = 2 * MOST_NODES;
+
   /** Up to this many, the search combines all routes with all faults. */
   private static final long CHEAP = 100_000;
 
   private final Program program;
-  private final SearchBudget budget;
   private final Runnable checkpoint;
   private final Map<Scenario, Run> runs = new HashMap<>();
   private final Map<Scenario, Outcomes> outcomes = new HashMap<>();
@@ -77,11 +86,10 @@ final class ScenarioRunner {
    * @param oneCall whether to give a listener only the records of one call
    */
   ScenarioRunner(Program program, boolean oneCall) {
-    this(program, oneCall, SearchBudget.FULL, () -> {});
+    this(program, oneCall, () -> {});
   }
 
-  ScenarioRunner(Program program, boolean oneCall, SearchBudget budget, Runnable checkpoint) {
-    this.budget = budget;
+  ScenarioRunner(Program program, boolean oneCall, Runnable checkpoint) {
     this.checkpoint = checkpoint;
     this.program = program;
     this.oneCall = oneCall;
@@ -92,6 +100,28 @@ final class ScenarioRunner {
             new Scenario(first, BranchChoices.USUAL, List.of(), Durable.EMPTY, false, false));
     this.manualCommit = trial.shows(Run.Trait.COMMITS_WITHOUT_BEGIN);
     this.input = inputFor(trial);
+  }
+
+  /**
+   * Returns the result of a search with one call of the listener, or of a second search with
+   * several if the listener keeps state between calls.
+   */
+  static <T> T withEnoughCalls(
+      Program program, Runnable checkpoint, Function<ScenarioRunner, T> search) {
+    ScenarioRunner first = new ScenarioRunner(program, commitsEachCall(program), checkpoint);
+    T result = search.apply(first);
+    return first.needsMoreCalls()
+        ? search.apply(new ScenarioRunner(program, false, checkpoint))
+        : result;
+  }
+
+  private static boolean commitsEachCall(Program program) {
+    return !program.code().usesOffsets()
+        && program
+            .container()
+            .filter(it -> it.commit() == Container.Commit.ON_RETURN && it.task().isEmpty())
+            .filter(it -> !it.signature().parameters().containsValue(Container.Header.OFFSET))
+            .isPresent();
   }
 
   private Input inputFor(Run trial) {
@@ -275,7 +305,7 @@ final class ScenarioRunner {
   }
 
   boolean isSpent() {
-    return work() > budget.nodes() || visits > budget.visits() || tooLong || needsMoreCalls();
+    return work() > MOST_NODES || visits > MOST_VISITS || tooLong || needsMoreCalls();
   }
 
   boolean keepsRecord(Step step) {

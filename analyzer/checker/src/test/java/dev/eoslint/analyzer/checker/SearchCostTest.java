@@ -120,7 +120,7 @@ final class SearchCostTest {
             code.listener(costly, code.attempt(writes(1), OUTAGE, branches, rethrow())), true);
 
     assertThat(new ModelChecker(runner, NO_CLASSES).search().complete()).isFalse();
-    assertThat(runner.work()).isLessThan(SearchBudget.FULL.nodes() + 1_000_000);
+    assertThat(runner.work()).isLessThan(ScenarioRunner.MOST_NODES + 1_000_000);
   }
 
   @Test
@@ -129,7 +129,7 @@ final class SearchCostTest {
         new ScenarioRunner(
             code.listener(writes(30), new Op.Block(Collections.nCopies(500_000, RECORD))), true);
     assertThat(new ModelChecker(runner, NO_CLASSES).search().complete()).isFalse();
-    assertThat(runner.work()).isLessThan(SearchBudget.FULL.nodes() / 3);
+    assertThat(runner.work()).isLessThan(ScenarioRunner.MOST_NODES / 3);
   }
 
   @Test
@@ -157,7 +157,7 @@ final class SearchCostTest {
     Op walks = new Op.Block(Collections.nCopies(500, new Op.Unknown("hash", List.of(FLAG))));
     ScenarioRunner runner = new ScenarioRunner(code.listener(create, walks, writes(30)), true);
     assertThat(new ModelChecker(runner, NO_CLASSES).search().complete()).isFalse();
-    assertThat(runner.work()).isLessThan(SearchBudget.FULL.nodes() / 10);
+    assertThat(runner.work()).isLessThan(ScenarioRunner.MOST_NODES / 10);
   }
 
   @Test

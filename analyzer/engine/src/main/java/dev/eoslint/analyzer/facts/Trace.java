@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -55,7 +56,10 @@ public final class Trace {
   private final List<Frame> threads = new ArrayList<>();
 
   private boolean polled;
-  private boolean shallow;
+
+  /** The number of events before the last call that the interpreter has skipped. */
+  private OptionalInt lastSkip = OptionalInt.empty();
+
   private final Recording recording = new Recording();
   private final CallMeanings meanings = new CallMeanings(recording);
   private final Handling handling = new Handling();
@@ -183,11 +187,16 @@ public final class Trace {
 
   /** Says that the interpreter has skipped a call, whose events are therefore missing. */
   public void markShallow() {
-    shallow = true;
+    lastSkip = OptionalInt.of(events.size());
   }
 
   public boolean isShallow() {
-    return shallow;
+    return lastSkip.isPresent();
+  }
+
+  /** Returns whether the interpreter has skipped a call after an event. */
+  public boolean skipsCallAfter(Event event) {
+    return lastSkip.orElse(0) > event.order();
   }
 
   public Optional<MethodSymbol> givenUp() {

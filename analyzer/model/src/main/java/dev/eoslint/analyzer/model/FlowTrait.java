@@ -13,8 +13,9 @@ public enum FlowTrait {
   /** Its consumer sets {@code isolation.level} to {@code read_uncommitted}. */
   ASKS_FOR_UNCOMMITTED,
   /**
-   * An offset may be committed while its work is under way: the code commits or acknowledges by
-   * itself, or starts work that can outlast the call of the listener.
+   * An offset may be committed while its work is under way: the code commits by itself,
+   * acknowledges before its end, or starts work that can outlast the call of the listener. If only
+   * this trait is in demand, a short search first tells whether a listener needs the full one.
    */
   EARLY_COMMIT
 }

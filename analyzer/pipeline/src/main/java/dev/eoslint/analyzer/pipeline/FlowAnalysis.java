@@ -37,6 +37,7 @@ import dev.eoslint.analyzer.pipeline.search.PreparedSearch;
 import dev.eoslint.analyzer.pipeline.search.Search;
 import dev.eoslint.analyzer.pipeline.search.SearchGrounds;
 import dev.eoslint.analyzer.pipeline.suspect.ShareLoops;
+import dev.eoslint.analyzer.pipeline.suspect.Suspects;
 import dev.eoslint.analyzer.pipeline.suspect.TrustedResults;
 import dev.eoslint.analyzer.source.Progress;
 import dev.eoslint.analyzer.source.RunCancelled;
@@ -95,21 +96,35 @@ record FlowAnalysis(
       flows.forEach(
           code -> guarded(code, () -> traits.put(code, FlowTraits.of(code, Programs.of(code)))));
     }
-    SearchPlan plan = new SearchPlan(demand, defaults, flows, traits);
+    SearchPlan plan = new SearchPlan(demand, flows, traits);
     List<PreparedSearch> searches = new ArrayList<>();
     for (FlowCode code : flows) {
       code.reached().forEach(code.flow()::reaches);
       code.trace().givenUp().map(FlowFacts::givenUp).ifPresent(code.flow()::note);
       guarded(code, () -> searches.add(plan.prepare(code)));
     }
-    List<Supplier<List<Result>>> results = Workers.map(searches, 1, this::outcomeOf);
+    List<Supplier<Outcome>> outcomes = Workers.map(searches, 1, this::outcomeOf);
+    List<PreparedSearch> made = new ArrayList<>();
     for (int index = 0; index < searches.size(); index++) {
-      PreparedSearch search = searches.get(index);
-      Supplier<List<Result>> result = results.get(index);
-      guarded(search.code(), () -> complete(search, plan, flows, result.get(), hazards));
+      FlowCode code = searches.get(index).code();
+      Supplier<Outcome> pending = outcomes.get(index);
+      guarded(
+          code,
+          () -> {
+            Outcome outcome = pending.get();
+            if (outcome.search().isSkipped()) {
+              plan.markNotSearched(code);
+            } else {
+              made.add(outcome.search());
+            }
+            complete(outcome.search(), flows, outcome.results(), hazards);
+          });
     }
-    listDeadBranches(searches, flows);
+    listDeadBranches(made, flows);
   }
+
+  /** A search as it was run, and the result for each of its programs. */
+  private record Outcome(PreparedSearch search, List<Result> results) {}
 
   /**
    * Lists the dead branches of the searched flows. A run that asks for less shows them only as the
@@ -124,7 +139,7 @@ record FlowAnalysis(
             .collect(Collectors.toSet());
     for (PreparedSearch search : searches) {
       FlowFact flow = search.code().flow();
-      if (!search.skipped() && wanted.contains(flow.entry())) {
+      if (wanted.contains(flow.entry())) {
         guarded(search.code(), () -> DeadBranches.of(search, flows, defaults).forEach(flow::skips));
       }
     }
@@ -156,11 +171,12 @@ record FlowAnalysis(
   }
 
   /** Runs a search. Its fault is thrown only when the result is read, on the thread of the unit. */
-  private Supplier<List<Result>> outcomeOf(PreparedSearch search) {
+  private Supplier<Outcome> outcomeOf(PreparedSearch search) {
     Progress.Activity activity = begin(search.code());
     try {
-      List<Result> results = search.run(progress);
-      return () -> results;
+      PreparedSearch needed = search.screened(progress);
+      Outcome outcome = new Outcome(needed, needed.run(progress));
+      return () -> outcome;
     } catch (RuntimeException fault) {
       return () -> {
         throw fault;
@@ -195,16 +211,13 @@ record FlowAnalysis(
   }
 
   private void complete(
-      PreparedSearch prepared,
-      SearchPlan plan,
-      List<FlowCode> flows,
-      List<Result> results,
-      HazardGrounds hazards) {
+      PreparedSearch prepared, List<FlowCode> flows, List<Result> results, HazardGrounds hazards) {
     Search search = Search.of(prepared, results, hazards, progress);
     FlowCode code = prepared.code();
     FlowFact flow = code.flow();
-    if (!prepared.skipped()) {
-      new Decision(code, search, facts, flows).decide(plan.suspectsOf(prepared));
+    if (!prepared.isSkipped()) {
+      new Decision(code, search, facts, flows)
+          .decide(Suspects.of(code, prepared.plans(), defaults));
       code.trace().guesses().forEach(flow::guessed);
     }
     new Outputs(code, search).find().forEach(flow::add);

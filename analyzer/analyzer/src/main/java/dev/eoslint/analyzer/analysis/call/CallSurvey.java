@@ -76,8 +76,10 @@ public final class CallSurvey {
     return flow.reached().stream().anyMatch(code -> code.contains(place));
   }
 
+  /** Returns the calls that can be accepted. A flow that was not searched has no such row. */
   private static Set<Site> placesIn(FactCollector facts) {
-    List<FlowFact> flows = facts.flows().all();
+    List<FlowFact> flows =
+        facts.flows().all().stream().filter(flow -> flow.review().isSearched()).toList();
     Stream<Site> effects =
         Stream.<Stream<? extends Action>>of(
                 flows.stream().flatMap(it -> it.effects().stream()).map(Flow.SideEffect::effect),

@@ -76,6 +76,12 @@ final class ContainerModel {
     return attempts.containsKey(ConsumerModel.setOf(current));
   }
 
+  /** Returns whether one of these records is acknowledged; none stand for the current ones. */
+  boolean hasAcknowledged(int records) {
+    return acknowledged != 0
+        && (acknowledged & (records == 0 ? ConsumerModel.setOf(current) : records)) != 0;
+  }
+
   void noteException(LibraryCall creation) {
     if (creation.type().endsWith(BATCH_FAILURE)) {
       batchFailure = Optional.of(creation);

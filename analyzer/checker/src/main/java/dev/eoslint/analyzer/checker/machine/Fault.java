@@ -1,6 +1,7 @@
 package dev.eoslint.analyzer.checker.machine;
 
 import dev.eoslint.analyzer.checker.program.Step;
+import dev.eoslint.analyzer.model.Site;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,14 @@ public record Fault(Kind kind, @Nullable Step step, int records, String detail) 
     NEW_GROUP,
     SHUTDOWN,
     WAKEUP,
-    REBALANCE
+    REBALANCE,
+    /** A task throws at its end. No run offers it: it stands for all failures of a task's calls. */
+    TASK_THROWS
+  }
+
+  /** Returns the fault that fails the first task to end of those that start at {@code start}. */
+  public static Fault ofTask(Site start) {
+    return new Fault(Kind.TASK_THROWS, null, 0, start.toString());
   }
 
   public boolean isOfDatabaseCommit() {
@@ -44,6 +52,11 @@ public record Fault(Kind kind, @Nullable Step step, int records, String detail) 
   /** Returns whether a call fails once with an exception, and has had no effect. */
   public boolean failsWithoutEffect() {
     return kind == Kind.FAILS_LATER || kind == Kind.THROWS;
+  }
+
+  /** Returns whether the call is a send or a write, or unseen code that may be one. */
+  boolean isOfWork() {
+    return step != null && (step.isWork() || step.action() instanceof Step.Unseen);
   }
 
   public boolean isGuess() {

@@ -8,6 +8,7 @@ import dev.eoslint.analyzer.checker.value.Data;
 import dev.eoslint.analyzer.checker.value.Failure;
 import dev.eoslint.analyzer.checker.value.Thrown;
 import dev.eoslint.analyzer.checker.value.Val;
+import dev.eoslint.analyzer.knowledge.library.Exceptions;
 import dev.eoslint.analyzer.model.Site;
 import java.util.List;
 import java.util.function.Supplier;
@@ -170,6 +171,9 @@ public final class Machine {
     if (!run.traits.contains(Run.Trait.POLLS)) {
       return false;
     }
+    if (fault.isOfWork() && container.hasAcknowledged(fault.records())) {
+      run.traits.add(Run.Trait.WORKS_AFTER_ACKNOWLEDGMENT);
+    }
     boolean offered = fault.records() == 0 || (fault.records() & consumer.firstPoll()) != 0;
     if (offered && run.possible.add(fault) && scenario.faults().isEmpty()) {
       FaultClass.of(fault, thread, section).ifPresent(alike -> run.classify(fault, alike));
@@ -189,6 +193,17 @@ public final class Machine {
     // A container retries by delivering the record again.
     return (outageDelivery == consumer.deliveries() || givesUp())
         && outageAttempts++ < LONGEST_OUTAGE;
+  }
+
+  /** Throws if the scenario has the task fail that has started at {@code start}. */
+  void mayFailTask(Site start) {
+    if (scenario.faults().isEmpty()) {
+      return;
+    }
+    Fault fault = Fault.ofTask(start);
+    if (scenario.faults().contains(fault) && run.struck.add(fault)) {
+      throw new Thrown(Failure.of(Exceptions.UNCHECKED));
+    }
   }
 
   private boolean givesUp() {

@@ -160,6 +160,8 @@ public final class Run {
     CHANGES_STATUS,
     /** A failure was retried under a policy that may exclude it. */
     GUESSES_RETRY,
+    /** A send or write begins for a record that the code has already acknowledged. */
+    WORKS_AFTER_ACKNOWLEDGMENT,
     LISTENER_THREW
   }
 

@@ -95,6 +95,7 @@ final class Scheduler {
     Val result;
     try {
       result = task.get();
+      machine.mayFailTask(site);
     } catch (Thrown thrown) {
       machine.log(RunEvent.Kind.TASK_FAILED, site, machine.thread.records);
       machine.thread.handlers++;

@@ -46,10 +46,19 @@ public record WeakenedGuarantee(
       earlier
           .pipeline(pipeline.id())
           .or(() -> renamed(pipeline, gone))
-          .filter(old -> old.isSearched() && pipeline.isSearched())
+          .filter(old -> areComparable(old, pipeline))
           .ifPresent(old -> weakened.addAll(between(old, pipeline)));
     }
     return List.copyOf(weakened);
+  }
+
+  /**
+   * Returns whether both verdicts tell anything. A check searches each transactional pipeline, so
+   * one that was exactly-once and is no longer searched has lost its transaction.
+   */
+  private static boolean areComparable(PipelineVerdict old, PipelineVerdict pipeline) {
+    return old.isSearched()
+        && (pipeline.isSearched() || old.verdict().guarantee() == Guarantee.EXACTLY_ONCE);
   }
 
   /** A pipeline that was moved keeps its name, and one that was renamed keeps its inputs. */

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 public record Effects(FlowCode code, Search search, FlowFacts flows, StoreSetup stores) {
 
   public void addTo(FlowFact flow) {
-    if (!code.onlyProduces()) {
+    if (!code.onlyProduces() && flow.review().isSearched()) {
       flow.fixesIn(new FixSurvey(code, stores).find());
       flow.retriesIn(new RetrySurvey(code, search).find());
     }

@@ -3,6 +3,7 @@ package dev.eoslint.analyzer.pipeline.program;
 import dev.eoslint.analyzer.checker.LateWork;
 import dev.eoslint.analyzer.checker.program.Container;
 import dev.eoslint.analyzer.dialect.aop.Advices;
+import dev.eoslint.analyzer.engine.domain.Frame;
 import dev.eoslint.analyzer.engine.record.Visit;
 import dev.eoslint.analyzer.facts.Adviser;
 import dev.eoslint.analyzer.facts.Event;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
  */
 public final class FlowTraits {
 
+  /** The methods by which a listener acknowledges a record. */
+  public static final Set<String> ACKNOWLEDGMENTS = Set.of("acknowledge", "ack");
+
   private FlowTraits() {}
 
   /** Returns the traits of a flow that would be searched as {@code plans}. */
@@ -45,7 +49,7 @@ public final class FlowTraits {
     }
     if (code.onlyProduces()) {
       traits.remove(FlowTrait.EARLY_COMMIT);
-    } else if (code.has(FlowTraits::commitsOrQueues)
+    } else if (code.has(event -> mayCommitEarly(event, code.trace()))
         || plans.stream().anyMatch(FlowTraits::startsLateWork)) {
       traits.add(FlowTrait.EARLY_COMMIT);
     }
@@ -70,7 +74,7 @@ public final class FlowTraits {
     if (trace.events().stream().anyMatch(FlowTraits::isOfTransaction)) {
       traits.add(FlowTrait.TRANSACTION);
     }
-    if (trace.events().stream().anyMatch(FlowTraits::commitsOrQueues)
+    if (trace.events().stream().anyMatch(event -> mayCommitEarly(event, trace))
         || startsLateWork(
             trace,
             trace.calls().all().filter(call -> !call.frame().isStartup()).toList(),
@@ -92,7 +96,10 @@ public final class FlowTraits {
                 .method()
                 .ifPresent(method -> gives.merge(method, isLate(call, trace), Boolean::logicalOr)));
     trace.events().stream()
-        .filter(event -> isOfTransaction(event) || event.what() instanceof Event.ClientCall)
+        .filter(event ->
+            isOfTransaction(event)
+                || event.what() instanceof Event.ClientCall
+                || event.is(Operation.Basic.ACKNOWLEDGE))
         .forEach(event -> event.frame().method().ifPresent(method -> gives.put(method, true)));
     return gives;
   }
@@ -111,7 +118,7 @@ public final class FlowTraits {
     if (container.transactional()) {
       traits.add(FlowTrait.TRANSACTION);
     }
-    if (container.commit() != Container.Commit.ON_RETURN || container.task().isPresent()) {
+    if (container.commitsAhead() || container.task().isPresent()) {
       traits.add(FlowTrait.EARLY_COMMIT);
     }
     return traits;
@@ -170,9 +177,32 @@ public final class FlowTraits {
         .anyMatch(Visit.Run::elsewhere);
   }
 
-  private static boolean commitsOrQueues(Event event) {
-    return event.is(Operation.Basic.ACKNOWLEDGE)
+  private static boolean mayCommitEarly(Event event, Trace trace) {
+    return (event.is(Operation.Basic.ACKNOWLEDGE) && !comesLast(event, trace))
+        || event.is(Operation.Basic.REPOSITION)
         || event.calls("commitSync", "commitAsync")
         || event.what() == Event.Plain.ENQUEUES;
+  }
+
+  /**
+   * Returns whether an acknowledgment follows all work of its listener. That must be plain to see:
+   * a helper may be skipped, a returned value may be sent, and a transaction commits afterward.
+   */
+  private static boolean comesLast(Event acknowledgment, Trace trace) {
+    Frame frame = acknowledgment.frame();
+    List<Event> events = trace.events();
+    return frame.path().isEmpty()
+        && frame.detachments() == 0
+        && frame.loops().isEmpty()
+        && frame.method().filter(FlowTraits::returnsNothing).isPresent()
+        && Transactions.around(frame).isNone()
+        && !trace.skipsCallAfter(acknowledgment)
+        && events.subList(acknowledgment.order(), events.size()).stream()
+            .allMatch(later ->
+                later.is(Operation.Basic.ACKNOWLEDGE) || later.what() == Event.Plain.READS_RECORD);
+  }
+
+  static boolean returnsNothing(MethodSymbol method) {
+    return method.declaration().returnType().simpleName().equals("void");
   }
 }

@@ -7,6 +7,7 @@ import dev.eoslint.analyzer.facts.Adviser;
 import dev.eoslint.analyzer.facts.Trace;
 import dev.eoslint.analyzer.ir.Expression;
 import dev.eoslint.analyzer.ir.Method;
+import dev.eoslint.analyzer.ir.Statement;
 import dev.eoslint.analyzer.model.Demand;
 import dev.eoslint.analyzer.model.FlowTrait;
 import dev.eoslint.analyzer.source.Deferred;
@@ -94,6 +95,7 @@ final class TraitForecast {
         found.forEach(callee ->
             callees.addAll(overrides.computeIfAbsent(callee, TraitForecast::withOverrides)));
         if (found.isEmpty() && code.expression() instanceof Expression.Call call) {
+          suspicious |= wantsLateWork() && mayAcknowledgeEarly(call, method);
           suspicious |=
               mayGiveTrait(
                   code.receiver()
@@ -115,6 +117,18 @@ final class TraitForecast {
             && type.startsWith("org.springframework.kafka.")
             && hasTransactions.get())
         || (wantsLateWork() && LateWork.mayStartAt(type, method, false));
+  }
+
+  /** Returns whether a call acknowledges a record, other than as the last act of a listener. */
+  private static boolean mayAcknowledgeEarly(Expression.Call call, MethodSymbol method) {
+    if (!FlowTraits.ACKNOWLEDGMENTS.contains(call.name())) {
+      return false;
+    }
+    Statement last = method.declaration().body().orElseThrow().statements().getLast();
+    return !(last instanceof Statement.ExpressionStatement && last.site().contains(call.site()))
+        || method.declaration().annotations().isEmpty()
+        || !FlowTraits.returnsNothing(method)
+        || method.annotationsWithOwner().anyMatch(it -> it.simpleName().equals("Transactional"));
   }
 
   private boolean wantsLateWork() {

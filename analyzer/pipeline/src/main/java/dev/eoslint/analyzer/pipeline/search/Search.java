@@ -108,10 +108,11 @@ public final class Search {
   public static Search of(
       PreparedSearch prepared, List<Result> results, HazardGrounds hazards, Progress progress) {
     Search whole = new Search(prepared, results, hazards);
-    return whole.polls() || prepared.skipped()
+    return whole.polls() || prepared.isSkipped()
         ? whole
         : Programs.ofLoopAlone(prepared.code())
-            .map(plan -> PreparedSearch.of(prepared.code(), List.of(plan)))
+            .map(plan ->
+                PreparedSearch.of(prepared.code(), List.of(plan), PreparedSearch.Extent.FULL))
             .map(alone -> new Search(alone, alone.run(progress), hazards))
             .filter(Search::polls)
             .orElse(whole);

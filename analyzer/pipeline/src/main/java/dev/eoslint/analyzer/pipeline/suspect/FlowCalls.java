@@ -15,6 +15,7 @@ import dev.eoslint.analyzer.pipeline.call.CallDefaults;
 import dev.eoslint.analyzer.pipeline.call.KnownCalls;
 import dev.eoslint.analyzer.pipeline.program.Accesses;
 import dev.eoslint.analyzer.pipeline.program.FlowCode;
+import dev.eoslint.analyzer.pipeline.program.FlowTraits;
 import dev.eoslint.analyzer.pipeline.program.KeptRecords;
 import dev.eoslint.analyzer.pipeline.program.Outages;
 import dev.eoslint.analyzer.symbols.JavaType;
@@ -35,7 +36,6 @@ final class FlowCalls implements KnownCalls {
       List.of("KafkaException", "ExecutionException", "CompletionException");
   private static final Set<String> COMMITS =
       Set.of("commitSync", "commitAsync", "commitTransaction");
-  private static final Set<String> ACKNOWLEDGMENTS = Set.of("acknowledge", "ack");
 
   private final Trace trace;
   private final Optional<FlowCode> code;
@@ -158,7 +158,7 @@ final class FlowCalls implements KnownCalls {
         || (call.type().isEmpty() && Set.of("commitSync", "commitAsync").contains(method))) {
       return ofClient(method, call.name()).orElse(Meaning.NONE);
     } else if (method.equals("nack")
-        || (ACKNOWLEDGMENTS.contains(method) && call.arguments() == 0)) {
+        || (FlowTraits.ACKNOWLEDGMENTS.contains(method) && call.arguments() == 0)) {
       return Meaning.of(method.equals("nack") ? Role.REWIND : Role.COMMIT, call.name(), "");
     }
     if (visited && defaults.isListed(call)) {
