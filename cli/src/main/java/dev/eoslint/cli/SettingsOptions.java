@@ -64,8 +64,7 @@ final class SettingsOptions {
       Usage.option(
           "min-severity",
           "LEVEL",
-          "info, warning or error: do not look for findings of lower severity, which saves time."
-              + " Default: info.");
+          "info, warning or error: do not look for findings of lower severity. Default: info.");
 
   private static final Option SELECT =
       Usage.option(

@@ -219,10 +219,12 @@ final class AcceptanceTest {
     accept(Way.OLD_BASELINE_AND_MERGE_BASE, POST);
     work(POST + OTHER_POST);
 
-    assertThat(project.run().err())
+    assertThat(project.run("--fail-on=info").err())
         .contains("No new findings", "also accepts the same mistake at " + FILE);
-    assertThat(project.run("baseline", "--prune").err()).contains("2 entries");
-    assertThat(project.run().err()).contains("No new findings").doesNotContain("earlier release");
+    assertThat(project.run("baseline", "--prune", "--fail-on=info").err()).contains("2 entries");
+    assertThat(project.run("--fail-on=info").err())
+        .contains("No new findings")
+        .doesNotContain("earlier release");
     work(POST + OTHER_POST + POST);
     assertThat(findings(Way.BASELINE)).containsExactly(REPEATED);
   }

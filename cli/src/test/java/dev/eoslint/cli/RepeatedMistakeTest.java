@@ -55,7 +55,7 @@ final class RepeatedMistakeTest {
             + attempt.formatted("execute", "quotes"),
         "");
 
-    assertThat(lines()).containsExactly("11", "13");
+    assertThat(lines("--fail-on=info")).containsExactly("11", "13");
   }
 
   @Test
@@ -63,7 +63,7 @@ final class RepeatedMistakeTest {
     String count = "jdbc.update(\"UPDATE totals SET sold = sold + 1 WHERE id = ?\", id);";
     listener(count + "\n" + count, count);
 
-    assertThat(lines()).containsExactly("11", "16");
+    assertThat(lines("--fail-on=info")).containsExactly("11", "16");
   }
 
   @Test

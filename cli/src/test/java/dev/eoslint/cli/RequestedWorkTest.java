@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A run searches only the pipelines that can have a finding which it asks for. */
 final class RequestedWorkTest {
   private static final String WARNINGS = "--min-severity=warning";
+  private static final String INFOS = "--fail-on=info";
   private static final String NOT_SEARCHED = "cannot have a finding that the run asks for";
   private static final String SWALLOWED = "failure-skipped-then-committed";
   private static final String LISTENER = "stock/src/main/java/Stock.java";
@@ -72,9 +73,9 @@ final class RequestedWorkTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WARNINGS, "--select=" + HARDCODED})
+  @ValueSource(strings = {".", WARNINGS, "--select=" + HARDCODED})
   void plainListenerHasNoVerdict(String option) {
-    assertThat(project.findings()).contains(LISTENER + " " + SWALLOWED);
+    assertThat(project.findings(INFOS)).contains(LISTENER + " " + SWALLOWED);
 
     assertThat(project.findings(option)).containsExactly(RELAY + " " + HARDCODED);
     assertThat(page(option)).contains(NOT_SEARCHED);
@@ -107,13 +108,13 @@ final class RequestedWorkTest {
   }
 
   @Test
-  void verdictsStayUnlessTheRunItselfAsksForLess() throws IOException {
+  void mapAndRunsThatAskForMoreKeepTheVerdicts() throws IOException {
     String map = project.run("map", "--format=json").out();
     assertThat(project.run("map", "--format=json", "--select=" + HARDCODED).out()).isEqualTo(map);
     assertThat(page(WARNINGS, "--fail-on-gaps")).doesNotContain(NOT_SEARCHED);
 
     project.write(".eoslint.yml", "rules: {at-least-once-delivery: off, main-checks: off}");
-    assertThat(page()).doesNotContain(NOT_SEARCHED);
+    assertThat(page(INFOS)).doesNotContain(NOT_SEARCHED);
   }
 
   @Test
@@ -133,7 +134,8 @@ final class RequestedWorkTest {
         "failure) { }",
         "failure) { } // eoslint:ignore[%s] best effort".formatted(SWALLOWED));
 
-    assertThat(project.run().err()).contains("1 suppressed");
+    assertThat(project.run(INFOS).err()).contains("1 suppressed");
+    assertThat(project.findings()).containsExactly(RELAY + " " + HARDCODED);
     assertThat(project.findings(WARNINGS)).containsExactly(RELAY + " " + HARDCODED);
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StrictModeTest {
 
   private static final String LOWERED = "failure-skipped-then-committed";
-  private static final String ADVICE = "unchecked-send";
+  private static final String ADVICE = "unused-suppression";
 
   private ScratchProject project;
 
@@ -29,18 +29,14 @@ final class StrictModeTest {
         """
         import org.springframework.beans.factory.annotation.Autowired;
         import org.springframework.kafka.annotation.KafkaListener;
-        import org.springframework.kafka.core.KafkaTemplate;
 
         @org.springframework.stereotype.Component
         class Relay {
-          @Autowired KafkaTemplate<String, String> template;
+          // eoslint:ignore[acks-not-all] The ledger has no producer any more.
           @Autowired com.ledger.LedgerClient ledger;
 
-          public void greet() {
-            template.send("greetings", "hello");
-          }
-
-          @KafkaListener(topics = "orders")
+          // A default check searches a listener that asks for uncommitted records.
+          @KafkaListener(topics = "orders", properties = "isolation.level=read_uncommitted")
           void book(String order) {
             try {
               ledger.book(order);

@@ -201,7 +201,12 @@ public final class Checker {
         .withKnown(known, notes)
         .replacing(acceptance.reopened())
         .blaming(acceptance.addedCallers())
-        .withGuarantees(result.guarantees().since(earlier.verdicts()))
+        .withGuarantees(
+            result
+                .guarantees()
+                .since(
+                    earlier.verdicts(),
+                    () -> lint(request.forVerdicts(), revisions).guarantees().map()))
         .withMinimumConfidence(request.settings().minimumConfidence());
   }
 

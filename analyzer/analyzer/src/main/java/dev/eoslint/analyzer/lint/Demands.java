@@ -27,8 +27,7 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
    * @param promised whether a comment or a setting promises a guarantee
    */
   Demand initial(boolean promised) {
-    boolean wantsInfos = wantsInfos();
-    if ((wantsInfos && !settings.selective())
+    if ((wantsInfos() && !settings.selective())
         || promised
         || settings.strict()
         || settings.gate().failOnGaps()
@@ -36,7 +35,9 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
       return Demand.EVERYTHING;
     }
     return new Demand(
-        names().flatMap(rule -> needsOf(rule, wantsInfos).stream()).collect(Collectors.toSet()),
+        names()
+            .flatMap(rule -> needsOf(rule, wantsInfosOf(rule)).stream())
+            .collect(Collectors.toSet()),
         Set.of());
   }
 
@@ -48,7 +49,7 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
     List<Finding> wanted =
         findings.stream()
             .filter(finding -> finding.severity().isAtLeast(settings.minimumSeverity()))
-            .filter(finding -> finding.severity() != Severity.INFO || wantsInfos())
+            .filter(finding -> finding.severity() != Severity.INFO || wantsInfosOf(finding.rule()))
             .filter(finding -> !needsOf(finding.rule(), true).isEmpty())
             .toList();
     return demand.and(
@@ -98,17 +99,28 @@ record Demands(Map<String, Rule> rules, List<RuleDescription> active, LintSettin
             || settings.gate().failOn().lowestToActOn() == Severity.INFO);
   }
 
+  /** Returns whether a rule's infos are asked for, as they are if the settings turn it on. */
+  private boolean wantsInfosOf(String rule) {
+    return wantsInfos()
+        || (settings.minimumSeverity() == Severity.INFO && chosen(rule).anyMatch(RuleSetting::on));
+  }
+
   private Stream<String> names() {
     return active.stream().map(RuleDescription::name);
   }
 
   /** A chosen severity also holds for the findings that the rule would give as infos. */
   private boolean isRaised(String rule) {
-    return Stream.concat(
-            Stream.of(settings.rules()), settings.overrides().stream().map(PathOverride::rules))
-        .flatMap(chosen -> Stream.ofNullable(chosen.get(rule)))
+    return chosen(rule)
         .flatMap(setting -> setting.severity().stream())
         .anyMatch(severity -> severity.isAtLeast(Severity.WARNING));
+  }
+
+  /** Returns what the settings say about a rule, for the whole project or for some paths. */
+  private Stream<RuleSetting> chosen(String rule) {
+    return Stream.concat(
+            Stream.of(settings.rules()), settings.overrides().stream().map(PathOverride::rules))
+        .flatMap(chosen -> Stream.ofNullable(chosen.get(rule)));
   }
 
   /** The rules on suppressions and promises are not among {@code rules}, and read no flows. */

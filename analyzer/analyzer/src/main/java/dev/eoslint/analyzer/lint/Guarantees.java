@@ -23,35 +23,33 @@ public final class Guarantees {
 
   private final List<PipelineVerdict> pipelines;
   private final Deferred<GuaranteeMap> map;
-  private final Deferred<GuaranteeMap> earlier;
+  private final Supplier<List<WeakenedGuarantee>> weakened;
   private final Neighborhood neighborhood;
   private final Deferred<GuaranteeMap> withPeers;
   private final Supplier<List<Inspection>> inspections;
 
   static Guarantees of(
       List<PipelineVerdict> all, Neighborhood peers, Supplier<List<Inspection>> inspections) {
-    return new Guarantees(
-        all, () -> Verdicts.map(all), () -> GuaranteeMap.EMPTY, peers, inspections);
+    return new Guarantees(all, () -> Verdicts.map(all), List::of, peers, inspections);
   }
 
   private Guarantees(
       List<PipelineVerdict> pipelines,
       Supplier<GuaranteeMap> map,
-      Supplier<GuaranteeMap> earlier,
+      Supplier<List<WeakenedGuarantee>> weakened,
       Neighborhood neighborhood,
       Supplier<List<Inspection>> inspections) {
     this.inspections = inspections;
     this.pipelines = pipelines;
     this.map = new Deferred<>(map);
-    this.earlier = new Deferred<>(earlier);
+    this.weakened = weakened;
     this.neighborhood = neighborhood;
     this.withPeers = new Deferred<>(() -> neighborhood.around(map()));
   }
 
   /** Returns verdicts that are known already. */
   public static Guarantees of(GuaranteeMap map) {
-    return new Guarantees(
-        map.pipelines(), () -> map, () -> GuaranteeMap.EMPTY, Neighborhood.NONE, List::of);
+    return new Guarantees(map.pipelines(), () -> map, List::of, Neighborhood.NONE, List::of);
   }
 
   /** Returns the pipelines of the map, without the cost of its routes. */
@@ -86,9 +84,17 @@ public final class Guarantees {
    * Returns these verdicts, compared with those of an earlier revision.
    *
    * @param revision is asked only by {@link #weakened}, and may throw {@link UncheckedIOException}
+   * @param inFull gives these verdicts with every pipeline searched. It is asked only if one has
+   *     lost its transaction, and so its place in the search
    */
-  public Guarantees since(Supplier<GuaranteeMap> revision) {
-    return new Guarantees(pipelines, map, revision, neighborhood, inspections);
+  public Guarantees since(Supplier<GuaranteeMap> revision, Supplier<GuaranteeMap> inFull) {
+    Deferred<List<WeakenedGuarantee>> weaker =
+        new Deferred<>(() -> {
+          GuaranteeMap earlier = revision.get();
+          return WeakenedGuarantee.between(
+              earlier, WeakenedGuarantee.needSearch(earlier, map()) ? inFull.get() : map());
+        });
+    return new Guarantees(pipelines, map, weaker, neighborhood, inspections);
   }
 
   /**
@@ -98,7 +104,7 @@ public final class Guarantees {
    */
   public List<WeakenedGuarantee> weakened() throws IOException {
     try {
-      return pipelines.isEmpty() ? List.of() : WeakenedGuarantee.between(earlier.get(), map());
+      return pipelines.isEmpty() ? List.of() : weakened.get();
     } catch (UncheckedIOException unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
     }
@@ -108,7 +114,7 @@ public final class Guarantees {
     return new Guarantees(
         pipelines.stream().filter(each -> sites.test(each.site())).toList(),
         () -> map().restrictedTo(sites),
-        earlier,
+        () -> weakened.get().stream().filter(each -> sites.test(each.site())).toList(),
         neighborhood,
         inspections);
   }

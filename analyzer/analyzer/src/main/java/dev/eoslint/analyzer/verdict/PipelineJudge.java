@@ -172,7 +172,7 @@ final class PipelineJudge {
                 Grounds.Doubt.LOSS_AND_DUPLICATE,
                 pipeline.first().entry(),
                 "This pipeline was not checked, since it cannot have a finding that the run asks for.",
-                "See its guarantee on the map, which checks every pipeline.")
+                "Run 'map', or a check in strict mode.")
             .and(new Grounds(List.of(), List.of(), List.of(), unread)));
   }
 

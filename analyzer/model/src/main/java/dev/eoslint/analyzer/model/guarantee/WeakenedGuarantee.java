@@ -2,7 +2,6 @@ package dev.eoslint.analyzer.model.guarantee;
 
 import dev.eoslint.analyzer.model.Grounds;
 import dev.eoslint.analyzer.model.Site;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,28 +36,34 @@ public record WeakenedGuarantee(
    * Returns what {@code current} weakens, in its order. A new or removed pipeline weakens nothing.
    */
   public static List<WeakenedGuarantee> between(GuaranteeMap earlier, GuaranteeMap current) {
+    return pairs(earlier, current)
+        .filter(pair -> pair.old().isSearched() && pair.now().isSearched())
+        .flatMap(pair -> between(pair.old(), pair.now()).stream())
+        .toList();
+  }
+
+  /**
+   * Returns whether {@code current} lacks the verdict of a pipeline that was exactly-once. A check
+   * searches each transactional pipeline, so that one has lost its transaction.
+   */
+  public static boolean needSearch(GuaranteeMap earlier, GuaranteeMap current) {
+    return pairs(earlier, current)
+        .anyMatch(pair ->
+            pair.old().verdict().guarantee() == Guarantee.EXACTLY_ONCE && !pair.now().isSearched());
+  }
+
+  private record Pair(PipelineVerdict old, PipelineVerdict now) {}
+
+  /** Returns each pipeline of {@code current} that {@code earlier} has too. */
+  private static Stream<Pair> pairs(GuaranteeMap earlier, GuaranteeMap current) {
     Set<String> ids =
         current.pipelines().stream().map(PipelineVerdict::id).collect(Collectors.toSet());
     List<PipelineVerdict> gone =
         earlier.pipelines().stream().filter(old -> !ids.contains(old.id())).toList();
-    List<WeakenedGuarantee> weakened = new ArrayList<>();
-    for (PipelineVerdict pipeline : current.pipelines()) {
-      earlier
-          .pipeline(pipeline.id())
-          .or(() -> renamed(pipeline, gone))
-          .filter(old -> areComparable(old, pipeline))
-          .ifPresent(old -> weakened.addAll(between(old, pipeline)));
-    }
-    return List.copyOf(weakened);
-  }
-
-  /**
-   * Returns whether both verdicts tell anything. A check searches each transactional pipeline, so
-   * one that was exactly-once and is no longer searched has lost its transaction.
-   */
-  private static boolean areComparable(PipelineVerdict old, PipelineVerdict pipeline) {
-    return old.isSearched()
-        && (pipeline.isSearched() || old.verdict().guarantee() == Guarantee.EXACTLY_ONCE);
+    return current.pipelines().stream()
+        .flatMap(now ->
+            earlier.pipeline(now.id()).or(() -> renamed(now, gone)).stream()
+                .map(old -> new Pair(old, now)));
   }
 
   /** A pipeline that was moved keeps its name, and one that was renamed keeps its inputs. */
