@@ -71,6 +71,20 @@ final class Analyzer {
     return analyze(request(options), options, progress);
   }
 
+  /**
+   * Like {@link #analyze(AnalysisOptions, Progress)}, but analyzes only what the findings of the
+   * reporting modules depend on. Promises and production settings are matched against all modules.
+   */
+  BuildAnalysis analyzeReporting(AnalysisOptions options, Progress progress)
+      throws MojoExecutionException {
+    LintRequest whole = request(options);
+    LintSettings settings = whole.settings();
+    boolean concernsAll =
+        !settings.guarantees().isEmpty() || !settings.runtime().configuration().isEmpty();
+    return analyze(
+        concernsAll ? whole : narrowed(whole, reactor.reportedFolders()), options, progress);
+  }
+
   /** Loads what every analysis needs, so that one which begins later ends sooner. */
   static void prepare() {
     new Linter(BuiltInRules.ruleSet()).prepare();
@@ -249,7 +263,11 @@ final class Analyzer {
   }
 
   private LintRequest ofModules(LintRequest whole) {
-    return new LintRequest(whole.root(), reactor.folders(), whole.settings(), whole.modules())
+    return narrowed(whole, reactor.folders());
+  }
+
+  private static LintRequest narrowed(LintRequest whole, List<Path> folders) {
+    return new LintRequest(whole.root(), folders, whole.settings(), whole.modules())
         .withHome(whole.home());
   }
 

@@ -197,6 +197,10 @@ final class Build {
    * @throws MojoExecutionException when the folder of a module cannot be found
    */
   Reactor reactor() throws MojoExecutionException {
+    return reactor(/* transitive= */ true);
+  }
+
+  private Reactor reactor(boolean transitive) throws MojoExecutionException {
     List<BuildModule> modules = new ArrayList<>();
     for (MavenProject project : session.getProjects()) {
       modules.add(module(project));
@@ -209,7 +213,7 @@ final class Build {
     try {
       return new Reactor(
           modules,
-          new ModuleResolver(session, resolver, new Resolutions(shared())).resolveAll(),
+          new ModuleResolver(session, resolver, new Resolutions(shared())).resolveAll(transitive),
           parentFolders());
     } catch (IOException failure) {
       throw unreadable(failure);
@@ -223,21 +227,51 @@ final class Build {
    * @throws MojoExecutionException when the folder of a module cannot be found
    */
   BuildLibraries libraries() throws MojoExecutionException {
-    Map<Path, List<MavenProject>> projects = new HashMap<>();
-    for (MavenProject project : session.getAllProjects()) {
-      projects.computeIfAbsent(folderOf(project), first -> new ArrayList<>()).add(project);
-    }
-    ClassPathResolver jars =
-        new ClassPathResolver(
-            session.getRepositorySession(), resolver, ModuleResolver.artifactsOf(session));
+    return libraries("jars", projects(), classPaths());
+  }
+
+  /** Returns the jars of some modules, without the frameworks that are never read. */
+  BuildLibraries unknownLibraries(List<MavenProject> modules) throws MojoExecutionException {
+    return libraries("unknown jars", modules, classPaths().withoutKnownFrameworks());
+  }
+
+  private ClassPathResolver classPaths() {
+    return new ClassPathResolver(
+        session.getRepositorySession(), resolver, ModuleResolver.artifactsOf(session));
+  }
+
+  private BuildLibraries libraries(String name, List<MavenProject> modules, ClassPathResolver jars)
+      throws MojoExecutionException {
+    Map<Path, List<MavenProject>> projects = byFolder(modules);
     Resolutions known = new Resolutions(shared());
     return new BuildLibraries(
         folder ->
             projects.getOrDefault(folder, List.of()).stream()
-                .flatMap(project -> known.once("jars", project, jars::of).stream())
+                .flatMap(project -> known.once(name, project, jars::of).stream())
                 .distinct()
                 .toList(),
         cacheFolder());
+  }
+
+  /** Returns all modules, also those that are not built. */
+  List<MavenProject> projects() {
+    return session.getAllProjects();
+  }
+
+  /** Returns the modules whose findings this build reports. */
+  List<MavenProject> reportedProjects() {
+    ModuleRoles roles = roles();
+    return projects().stream().filter(each -> roles.roleOf(each) != Role.KEEPS_SILENT).toList();
+  }
+
+  /** Groups modules by their folders, as the analysis names them. */
+  static Map<Path, List<MavenProject>> byFolder(List<MavenProject> modules)
+      throws MojoExecutionException {
+    Map<Path, List<MavenProject>> projects = new HashMap<>();
+    for (MavenProject project : modules) {
+      projects.computeIfAbsent(folderOf(project), first -> new ArrayList<>()).add(project);
+    }
+    return projects;
   }
 
   /** Returns where the results of this plugin are kept. */
@@ -245,9 +279,11 @@ final class Build {
     return new CacheLocation(cacheFolder(), PluginClassPath.ownJars());
   }
 
-  /** Returns the version of Maven, whose classes read the POMs for the analysis. */
-  String mavenVersion() {
-    return session.getSystemProperties().getProperty("maven.version", "");
+  /** Returns the inputs of a check, with only the dependencies that the POMs declare. */
+  CheckInputs checkInputs(AnalysisOptions options) throws MojoExecutionException {
+    // Maven's classes read the POMs for the analysis, so its version counts.
+    String maven = session.getSystemProperties().getProperty("maven.version", "");
+    return new CheckInputs(reactor(/* transitive= */ false), startFolder(), options, maven);
   }
 
   /** The local repository outlives {@code mvn clean}, and build servers keep it between runs. */

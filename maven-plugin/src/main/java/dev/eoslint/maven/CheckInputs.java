@@ -1,20 +1,25 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.source.ResolvedModule;
 import dev.eoslint.reports.cache.CachedRun;
 import dev.eoslint.reports.cache.ResultCache;
 import java.io.Serializable;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
 
-/** What Maven gives to the analysis of a build, besides the jars. It is the key of the result. */
+/** What Maven gives to the analysis before it resolves anything. It is the key of the result. */
 record CheckInputs(Reactor reactor, Path startFolder, AnalysisOptions options, String mavenVersion)
     implements Serializable {
 
   /**
    * Reads the settings and fetches the jars. The settings are cached on their own: they decide
    * whether jars are fetched, and reading them loads all rules.
+   *
+   * @param modules those of the reactor, with the transitive dependencies that the analysis needs
    */
-  CheckJob complete(BuildLibraries libraries, ResultCache cache) throws MojoExecutionException {
+  CheckJob complete(List<ResolvedModule> modules, BuildLibraries libraries, ResultCache cache)
+      throws MojoExecutionException {
     GoalSettings settings =
         GoalSettings.of(
             LocalOutputs.findOrMake(
@@ -25,7 +30,7 @@ record CheckInputs(Reactor reactor, Path startFolder, AnalysisOptions options, S
                         .toTranscript()));
     return new CheckJob(
         this,
-        settings.readLibraries() ? libraries.addedTo(reactor.resolved()) : reactor.resolved(),
+        settings.readLibraries() ? libraries.addedTo(modules) : modules,
         libraries.cache());
   }
 

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All that the analysis of a build needs from Maven, as plain values that another JVM can take.
  *
- * @param modules the modules with their jars
+ * @param modules the modules with what Maven has resolved for them
  * @param libraryCache the folder for what is derived from jars
  */
 record CheckJob(CheckInputs inputs, List<ResolvedModule> modules, Optional<Path> libraryCache)
@@ -25,12 +26,17 @@ record CheckJob(CheckInputs inputs, List<ResolvedModule> modules, Optional<Path>
     return inputs.runIn(cache, classPaths());
   }
 
-  /** Returns the jars of all modules as one text. No path holds the characters that part them. */
+  /**
+   * Returns the dependencies and jars of all modules as one text. No name or path holds the
+   * characters that part them.
+   */
   String classPaths() {
     return modules.stream()
         .map(module ->
-            module.classPath().stream()
-                .map(jar -> FileNames.toString(jar) + "\0")
+            Stream.concat(
+                    module.dependencies().entrySet().stream().map(Object::toString).sorted(),
+                    module.classPath().stream().map(FileNames::toString))
+                .map(each -> each + "\0")
                 .collect(Collectors.joining()))
         .collect(Collectors.joining("\0"));
   }
@@ -44,15 +50,18 @@ record CheckJob(CheckInputs inputs, List<ResolvedModule> modules, Optional<Path>
     return new LocalOutputs(
         run,
         () -> {
-          BuildAnalysis analysis =
-              new Analyzer(
-                      inputs.reactor(),
-                      inputs.startFolder(),
-                      BuildLibraries.of(modules, libraryCache))
-                  .analyze(inputs.options(), progress);
+          BuildAnalysis analysis = analyzer().analyze(inputs.options(), progress);
           progress.afterword(analysis.whole().summary().minimumSeverity()).forEach(log);
           return analysis;
         });
+  }
+
+  Analyzer analyzer() {
+    Reactor declared = inputs.reactor();
+    return new Analyzer(
+        new Reactor(declared.modules(), modules, declared.parentFolders()),
+        inputs.startFolder(),
+        BuildLibraries.of(modules, libraryCache));
   }
 
   BuildCheck checkWith(Outputs outputs) {

@@ -25,12 +25,18 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
       }
       ResultCache results = cache.open();
       StandbyJvm standby = new StandbyJvm(jvm.get(), build, log);
-      FutureTask<EarlyAnalysis> begun =
+      FutureTask<Optional<EarlyAnalysis>> begun =
           new FutureTask<>(() -> {
+            if (withoutKafka(options).isPresent()) {
+              return Optional.empty();
+            }
             CheckJob job = job(options, results, Optional.of(standby));
-            return new EarlyAnalysis(
-                job,
-                standby.get(/* analyzes= */ false).given(new Order(job, cache, /* early= */ true)));
+            return Optional.of(
+                new EarlyAnalysis(
+                    job,
+                    standby
+                        .get(/* analyzes= */ false)
+                        .given(new Order(job, cache, /* early= */ true))));
           });
       early.add(options, begun);
       // A process that starts after the end of a short build would be left behind.
@@ -43,6 +49,17 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
   /** Returns the check, with the early analysis if its result still holds. */
   BuildCheck check(AnalysisOptions options) throws MojoExecutionException {
     Optional<EarlyAnalysis> begun = new EarlyAnalyses(build.shared()).take(options, log);
+    Optional<BuildCheck> done = begun.isEmpty() ? withoutKafka(options) : Optional.empty();
+    return done.isPresent() ? done.get() : fullCheck(options, begun);
+  }
+
+  private Optional<BuildCheck> withoutKafka(AnalysisOptions options) throws MojoExecutionException {
+    Optional<CheckWithoutKafka> check = CheckWithoutKafka.of(build, options);
+    return check.isPresent() ? check.get().attempt(cache.open()) : Optional.empty();
+  }
+
+  private BuildCheck fullCheck(AnalysisOptions options, Optional<EarlyAnalysis> begun)
+      throws MojoExecutionException {
     Optional<StandbyJvm> standby = jvm.map(java -> new StandbyJvm(java, build, log));
     Optional<StandbyJvm> ahead = standby.filter(any -> begun.isEmpty());
     if (cache.isEmpty()) {
@@ -69,11 +86,10 @@ record CheckRunner(Build build, CacheLocation cache, Optional<AnalysisJvm> jvm, 
    */
   private CheckJob job(AnalysisOptions options, ResultCache results, Optional<StandbyJvm> ahead)
       throws MojoExecutionException {
-    CheckInputs inputs =
-        new CheckInputs(build.reactor(), build.startFolder(), options, build.mavenVersion());
+    CheckInputs inputs = build.checkInputs(options);
     LastClassPaths last = new LastClassPaths(results, inputs);
     ahead.ifPresent(standby -> standby.startUnless(last::promiseResult));
-    CheckJob job = inputs.complete(build.libraries(), results);
+    CheckJob job = inputs.complete(build.reactor().resolved(), build.libraries(), results);
     last.note(job);
     return job;
   }

@@ -1,5 +1,6 @@
 package dev.eoslint.maven;
 
+import dev.eoslint.analyzer.check.DependencyKind;
 import dev.eoslint.analyzer.source.path.Disk;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.maven.project.DefaultDependencyResolutionRequest;
 import org.apache.maven.project.DependencyResolutionException;
@@ -52,10 +54,7 @@ record ClassPathResolver(
     // After one POM or version range that it cannot resolve, Maven fetches no jar at all.
     boolean again = !result.getCollectionErrors().isEmpty();
     while (again) {
-      DefaultRepositorySystemSession narrower = new DefaultRepositorySystemSession(session);
-      narrower.setDependencySelector(
-          new Without(Set.copyOf(broken.keySet()), session.getDependencySelector()));
-      result = resolve(project, narrower);
+      result = resolve(project, without(artifact -> broken.containsKey(nameOf(artifact))));
       int known = broken.size();
       result.getCollectionErrors().stream()
           .flatMap(error -> culpritOf(error).stream())
@@ -65,6 +64,22 @@ record ClassPathResolver(
     return Stream.concat(
             jarsIn(result.getDependencyGraph()).stream(), broken.values().stream().map(this::pomOf))
         .toList();
+  }
+
+  /** Returns a resolver that fetches neither the POMs nor the jars of what is never read. */
+  ClassPathResolver withoutKnownFrameworks() {
+    return new ClassPathResolver(
+        without(artifact ->
+            !siblings.contains(nameOf(artifact))
+                && DependencyKind.of(artifact.getGroupId(), artifact.getArtifactId())
+                    == DependencyKind.KNOWN),
+        resolver,
+        siblings);
+  }
+
+  private RepositorySystemSession without(Predicate<Artifact> leftOut) {
+    return new DefaultRepositorySystemSession(session)
+        .setDependencySelector(new Without(leftOut, session.getDependencySelector()));
   }
 
   private List<Path> jarsIn(@Nullable DependencyNode graph) {
@@ -117,20 +132,20 @@ record ClassPathResolver(
     return artifact.getGroupId() + ":" + artifact.getArtifactId();
   }
 
-  /** Leaves the dependencies of tests and the broken ones out of the graph. */
-  private record Without(Set<String> broken, @Nullable DependencySelector usual)
+  /** Leaves the dependencies of tests and some others out of the graph. */
+  private record Without(Predicate<Artifact> leftOut, @Nullable DependencySelector usual)
       implements DependencySelector {
 
     @Override
     public boolean selectDependency(Dependency dependency) {
       return !"test".equals(dependency.getScope())
-          && !broken.contains(nameOf(dependency.getArtifact()))
+          && !leftOut.test(dependency.getArtifact())
           && (usual == null || usual.selectDependency(dependency));
     }
 
     @Override
     public DependencySelector deriveChildSelector(DependencyCollectionContext context) {
-      return new Without(broken, usual == null ? null : usual.deriveChildSelector(context));
+      return new Without(leftOut, usual == null ? null : usual.deriveChildSelector(context));
     }
   }
 

@@ -20,7 +20,8 @@ record EarlyAnalyses(Map<Object, Object> shared) {
     return shared.containsKey(begun(options));
   }
 
-  void add(AnalysisOptions options, Future<EarlyAnalysis> analysis) {
+  /** Adds an analysis, which is empty if the build turns out to need no JVM for it. */
+  void add(AnalysisOptions options, Future<Optional<EarlyAnalysis>> analysis) {
     shared.put(waiting(options), analysis);
     shared.put(begun(options), true);
   }
@@ -28,7 +29,7 @@ record EarlyAnalyses(Map<Object, Object> shared) {
   /** Returns the analysis with these options, to the first caller only. */
   Optional<EarlyAnalysis> take(AnalysisOptions options, Log log) {
     return shared.remove(waiting(options)) instanceof Future<?> analysis
-        ? await(analysis, log).map(EarlyAnalysis.class::cast)
+        ? await(analysis, log).flatMap(begun -> (Optional<?>) begun).map(EarlyAnalysis.class::cast)
         : Optional.empty();
   }
 

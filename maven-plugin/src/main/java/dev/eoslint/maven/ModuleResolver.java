@@ -57,20 +57,28 @@ final class ModuleResolver {
         .collect(Collectors.toSet());
   }
 
-  /** Describes all modules of the reactor, including those that are not built this time. */
-  List<ResolvedModule> resolveAll() throws IOException {
+  /**
+   * Describes all modules of the reactor, including those that are not built this time.
+   *
+   * @param transitive whether to resolve the dependencies that show a module's version of Kafka
+   */
+  List<ResolvedModule> resolveAll(boolean transitive) throws IOException {
     Set<MavenProject> built = new HashSet<>(session.getProjects());
     List<ResolvedModule> modules = new ArrayList<>();
     for (MavenProject project : session.getAllProjects()) {
-      modules.add(resolve(project, built.contains(project)));
+      modules.add(resolve(project, built.contains(project), transitive));
     }
     return modules;
   }
 
-  private ResolvedModule resolve(MavenProject project, boolean built) throws IOException {
+  private ResolvedModule resolve(MavenProject project, boolean built, boolean transitive)
+      throws IOException {
     Map<String, String> managed = managedVersions(project);
     Map<String, String> dependencies =
-        known.once("versions", project, each -> dependencies(each, managed, built));
+        known.once(
+            transitive ? "versions" : "declared versions",
+            project,
+            each -> dependencies(each, managed, built && transitive));
     // The analysis works on real paths, while Maven keeps symbolic links.
     Path base = project.getBasedir().toPath().toAbsolutePath();
     Path folder = Disk.realPath(base);
@@ -115,9 +123,9 @@ final class ModuleResolver {
   }
 
   private Map<String, String> dependencies(
-      MavenProject project, Map<String, String> managed, boolean built) {
+      MavenProject project, Map<String, String> managed, boolean transitive) {
     Map<String, String> dependencies = versions(project.getDependencies());
-    if (built && !dependencies.isEmpty() && !showsKafkaVersion(dependencies, managed)) {
+    if (transitive && !dependencies.isEmpty() && !showsKafkaVersion(dependencies, managed)) {
       Optional.ofNullable(collect(project).getDependencyGraph())
           .ifPresent(graph -> addTransitive(graph, dependencies));
     }

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,19 @@ record Reactor(List<BuildModule> modules, List<ResolvedModule> resolved, List<Pa
   /** Returns the folders of all modules. */
   List<Path> folders() {
     return modules.stream().map(BuildModule::folder).distinct().toList();
+  }
+
+  /** Returns the outermost folders of the modules whose findings this build reports. */
+  List<Path> reportedFolders() {
+    Set<Path> all =
+        modules.stream()
+            .filter(module -> module.role() != BuildModule.Role.KEEPS_SILENT)
+            .map(BuildModule::folder)
+            .collect(Collectors.toSet());
+    return all.stream()
+        .filter(folder -> all.stream().filter(folder::startsWith).count() == 1)
+        .sorted()
+        .toList();
   }
 
   /**

@@ -186,7 +186,7 @@ final class AnalysisProcessTest {
     Reactor reactor =
         TestBuilds.reactor(List.of(TestBuilds.module(module, root, BuildModule.Role.REPORTS)));
     return new CheckInputs(reactor, root, options, "3.9.9")
-        .complete(BuildLibraries.NONE, ResultCache.OFF);
+        .complete(reactor.resolved(), BuildLibraries.NONE, ResultCache.OFF);
   }
 
   private AnalysisProcess start(CheckJob job, String... options) throws MojoExecutionException {

@@ -35,6 +35,7 @@ final class CheckInputsTest {
   private Optional<Severity> severity = Optional.empty();
   private Function<Path, List<Path>> jars = module -> List.of();
 
+  private Map<String, String> transitive = Map.of();
   private boolean foreseen;
 
   @BeforeEach
@@ -45,17 +46,7 @@ final class CheckInputsTest {
   }
 
   private BuildCheck build() throws MojoExecutionException {
-    ResolvedModule module =
-        new ResolvedModule(
-            root,
-            List.of(),
-            List.of(),
-            root.resolve("target"),
-            Map.of(),
-            Map.of("org.apache.kafka:kafka-clients", clients),
-            List.of(),
-            List.of(),
-            CompiledClasses.UNKNOWN);
+    ResolvedModule module = moduleWith(Map.of());
     Reactor reactor =
         new Reactor(List.of(TestBuilds.module("shop", root, role)), List.of(module), List.of());
     AnalysisOptions options =
@@ -74,12 +65,27 @@ final class CheckInputsTest {
     CheckInputs inputs = new CheckInputs(reactor, root, options, "3.9.9");
     LastClassPaths last = new LastClassPaths(results, inputs);
     foreseen = last.promiseResult();
-    CheckJob job = inputs.complete(new BuildLibraries(jars, Optional.empty()), results);
+    CheckJob job =
+        inputs.complete(
+            List.of(moduleWith(transitive)), new BuildLibraries(jars, Optional.empty()), results);
     last.note(job);
     BuildCheck check =
         job.checkWith(job.localOutputs(job.runIn(results), new RunProgress(() -> 0), line -> {}));
     check.get(new GoalOutput.Checked());
     return check;
+  }
+
+  private ResolvedModule moduleWith(Map<String, String> dependencies) {
+    return new ResolvedModule(
+        root,
+        List.of(),
+        List.of(),
+        root.resolve("target"),
+        dependencies,
+        Map.of("org.apache.kafka:kafka-clients", clients),
+        List.of(),
+        List.of(),
+        CompiledClasses.UNKNOWN);
   }
 
   private void assertMissThenHit() throws MojoExecutionException {
@@ -100,6 +106,24 @@ final class CheckInputsTest {
     Files.writeString(root.resolve("Relay.java"), "class Relay { int edited; }");
     assertMissThenHit();
     assertThat(foreseen).isTrue();
+  }
+
+  @Test
+  void transitiveVersionCountsAndReachesTheAnalysisButIsNotAwaited() throws Exception {
+    Files.writeString(root.resolve("pom.xml"), "<project><artifactId>shop</artifactId></project>");
+    Files.writeString(root.resolve("Relay.java"), "class Relay {}");
+    assertMissThenHit();
+
+    transitive = Map.of("org.apache.kafka:kafka-streams", "0.10.0");
+    BuildCheck check = build();
+
+    assertThat(foreseen).isTrue();
+    assertThat(check.isReused()).isFalse();
+    Transcript report =
+        check.get(
+            new GoalOutput.ReportFile(
+                ReportFormat.JSON, new ReportOptions("1", root), Results.NO_OPTIONS));
+    assertThat(report.parts().getFirst().text()).contains("older than the supported releases");
   }
 
   @Test

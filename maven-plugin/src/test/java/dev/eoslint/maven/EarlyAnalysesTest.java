@@ -20,7 +20,7 @@ final class EarlyAnalysesTest {
   @Test
   void onlyTheFirstCheckWithTheSameOptionsTakesAnAnalysis() {
     EarlyAnalysis analysis = new EarlyAnalysis(null, null);
-    early.add(ALL, CompletableFuture.completedFuture(analysis));
+    early.add(ALL, CompletableFuture.completedFuture(Optional.of(analysis)));
 
     assertThat(early.take(ALL.forGate(Optional.of(Severity.ERROR), Optional.empty()), log))
         .isEmpty();

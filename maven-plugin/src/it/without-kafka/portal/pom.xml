@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>com.shelfwise</groupId>
+    <artifactId>shop</artifactId>
+    <version>1.0.0</version>
+  </parent>
+
+  <artifactId>portal</artifactId>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.bookbinders</groupId>
+      <artifactId>platform</artifactId>
+      <version>1.0</version>
+    </dependency>
+  </dependencies>
+</project>
