@@ -26,6 +26,17 @@
     <dependency>
       <groupId>dev.eoslint</groupId>
       <artifactId>eoslint-reports</artifactId>
+      <!-- Only the HTML page needs these, and LayoutLibrary resolves them for it. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.eclipse.elk</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.eclipse.xtext</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.eoslint</groupId>
@@ -70,6 +81,12 @@
     <dependency>
       <groupId>org.apache.maven.resolver</groupId>
       <artifactId>maven-resolver-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.codehaus.plexus</groupId>
+      <artifactId>plexus-classworlds</artifactId>
+      <version>2.11.0</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.source.path.Disk;
 import dev.eoslint.maven.BuildModule.Role;
+import dev.eoslint.reports.ReportFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -272,6 +273,15 @@ final class Build {
       projects.computeIfAbsent(folderOf(project), first -> new ArrayList<>()).add(project);
     }
     return projects;
+  }
+
+  /** Returns whether a module of the build asks its check for a report in this format. */
+  boolean asksFor(ReportFormat format) {
+    ConfiguredFormats formats =
+        new ConfiguredFormats(
+            execution.getPlugin().getKey(),
+            List.of(session.getUserProperties(), session.getSystemProperties()));
+    return session.getProjects().stream().anyMatch(module -> formats.include(format, module));
   }
 
   /** Returns where the results of this plugin are kept. */

@@ -24,6 +24,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
+import org.eclipse.aether.RepositorySystem;
 import org.jspecify.annotations.Nullable;
 import org.sonatype.plexus.build.incremental.BuildContext;
 
@@ -109,7 +110,7 @@ public final class CheckMojo extends GateMojo {
    *
    * @since 0.1.0
    */
-  @Parameter(property = "eoslint.formats")
+  @Parameter(property = ConfiguredFormats.PROPERTY)
   private List<String> formats = new ArrayList<>();
 
   /**
@@ -147,7 +148,9 @@ public final class CheckMojo extends GateMojo {
       MavenProject project,
       MojoExecution execution,
       ProjectDependenciesResolver resolver,
+      RepositorySystem repositories,
       BuildContext context) {
+    super(new LayoutLibrary(repositories, session, execution));
     this.project = project;
     this.execution = execution;
     this.build = new Build(session, execution, resolver);

@@ -2,6 +2,7 @@ package dev.eoslint.maven;
 
 import dev.eoslint.analyzer.check.Comparison;
 import dev.eoslint.analyzer.rule.Severity;
+import dev.eoslint.reports.ReportFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,8 @@ public abstract class GateMojo extends AnalysisMojo {
 
   private static final List<String> SEVERITIES =
       Stream.of(Severity.values()).map(Severity::word).toList();
+
+  private final LayoutLibrary layout;
 
   /**
    * The lowest severity that is looked for and reported: <code>info</code>, <code>warning</code> or
@@ -79,6 +82,10 @@ public abstract class GateMojo extends AnalysisMojo {
   @Parameter(property = "eoslint.jvmArgs")
   private List<String> jvmArgs = new ArrayList<>();
 
+  GateMojo(LayoutLibrary layout) {
+    this.layout = layout;
+  }
+
   final AnalysisOptions checkOptions() throws MojoExecutionException {
     return optionsSince(Optional.ofNullable(changedSince));
   }
@@ -90,7 +97,10 @@ public abstract class GateMojo extends AnalysisMojo {
             Optional.ofNullable(failOnStaleBaseline));
   }
 
-  final CheckRunner runner(Build build) {
+  final CheckRunner runner(Build build) throws MojoExecutionException {
+    if (build.asksFor(ReportFormat.HTML)) {
+      layout.load();
+    }
     List<Path> classPath = fork ? PluginClassPath.forAnotherJvm() : List.of();
     // Maven passes null for an empty element.
     List<String> options =

@@ -27,6 +27,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.ProjectDependenciesResolver;
+import org.eclipse.aether.RepositorySystem;
 
 /**
  * Shows what each pipeline guarantees, and where exactly-once ends. The map covers the whole
@@ -36,6 +37,7 @@ import org.apache.maven.project.ProjectDependenciesResolver;
 public final class MapMojo extends AnalysisMojo {
 
   private final Build build;
+  private final LayoutLibrary layout;
 
   /**
    * Skips the goal.
@@ -69,8 +71,12 @@ public final class MapMojo extends AnalysisMojo {
   /** Creates the goal for one build. */
   @Inject
   public MapMojo(
-      MavenSession session, MojoExecution execution, ProjectDependenciesResolver resolver) {
+      MavenSession session,
+      MojoExecution execution,
+      ProjectDependenciesResolver resolver,
+      RepositorySystem repositories) {
     this.build = new Build(session, execution, resolver);
+    this.layout = new LayoutLibrary(repositories, session, execution);
   }
 
   @Override
@@ -88,6 +94,9 @@ public final class MapMojo extends AnalysisMojo {
     BuildAnalysis analysis = Analyzer.of(build).map(options(Comparison.BASELINE));
     LintResult result = analysis.whole();
     Map<Path, MapFormat> files = files(FileNames.resolve(result.root(), result.summary().home()));
+    if (files.containsValue(MapFormat.HTML)) {
+      layout.load();
+    }
     MavenConsoleLines lines = new MavenConsoleLines(result);
     result.failures().forEach(failure -> new ProblemLog(getLog()).warn(lines.of(failure)));
     ReportOptions options =

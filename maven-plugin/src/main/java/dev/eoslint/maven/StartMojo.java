@@ -8,6 +8,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.ProjectDependenciesResolver;
+import org.eclipse.aether.RepositorySystem;
 import org.sonatype.plexus.build.incremental.BuildContext;
 
 /**
@@ -38,7 +39,9 @@ public final class StartMojo extends GateMojo {
       MavenSession session,
       MojoExecution execution,
       ProjectDependenciesResolver resolver,
+      RepositorySystem repositories,
       BuildContext context) {
+    super(new LayoutLibrary(repositories, session, execution));
     this.build = new Build(session, execution, resolver);
     this.context = context;
   }
