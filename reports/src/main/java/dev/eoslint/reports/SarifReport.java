@@ -12,14 +12,17 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The result in the Static Analysis Results Interchange Format 2.1.0, for code scanning and
  * editors.
  *
  * <p>One run. All rules that were active are listed, so that "clean" can be told from "not run".
- * Braces in messages stay single although section 3.11.5 of the standard wants them doubled: no
- * message has placeholders, and viewers show the text as it stands.
+ * Only those with a result carry their page, since all pages together are over a megabyte. Braces
+ * in messages stay single although section 3.11.5 of the standard wants them doubled: no message
+ * has placeholders, and viewers show the text as it stands.
  *
  * <p>The run has no {@code automationDetails}, since GitHub's upload-sarif would then ignore its
  * own {@code category}. Suppressed findings are left out, since GitHub shows them as open.
@@ -66,15 +69,18 @@ public final class SarifReport implements Report {
     List<RuleDescription> rules =
         result.rules().stream().sorted(Comparator.comparing(RuleDescription::name)).toList();
     json.writeStartObject();
-    writeTool(json, rules, result.docsUrl());
+    writeTool(json, rules, result);
     json.writeStringField("columnKind", "utf16CodeUnits");
     writeInvocation(json, result, locations);
     writeResults(json, result, new SarifResults(json, result, rules, locations));
     json.writeEndObject();
   }
 
-  private void writeTool(JsonGenerator json, List<RuleDescription> rules, Optional<DocsUrl> docs)
+  private void writeTool(JsonGenerator json, List<RuleDescription> rules, LintResult result)
       throws IOException {
+    Optional<DocsUrl> docs = result.docsUrl();
+    Set<String> withResults =
+        result.findings().stream().map(Finding::rule).collect(Collectors.toSet());
     json.writeObjectFieldStart("tool");
     json.writeObjectFieldStart("driver");
     json.writeStringField("name", Tool.NAME);
@@ -85,7 +91,7 @@ public final class SarifReport implements Report {
     }
     json.writeArrayFieldStart("rules");
     for (RuleDescription rule : rules) {
-      SarifRule.write(json, rule, docs);
+      SarifRule.write(json, rule, withResults.contains(rule.name()), docs);
     }
     json.writeEndArray();
     json.writeEndObject();

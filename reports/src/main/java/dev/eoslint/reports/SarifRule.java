@@ -21,18 +21,25 @@ final class SarifRule {
 
   private SarifRule() {}
 
-  static void write(JsonGenerator json, RuleDescription rule, Optional<DocsUrl> docs)
+  /**
+   * Writes the rule.
+   *
+   * @param withPage whether its help is its whole page, and not only the summary
+   */
+  static void write(
+      JsonGenerator json, RuleDescription rule, boolean withPage, Optional<DocsUrl> docs)
       throws IOException {
     json.writeStartObject();
     json.writeStringField("id", rule.name());
     json.writeStringField("name", pascalCase(rule.name()));
     writeMessage(json, "shortDescription", cut(rule.title() + "."));
-    writeMessage(json, "fullDescription", cut(rule.summary()));
-    String page = rule.page().text();
-    json.writeObjectFieldStart("help");
-    json.writeStringField("text", PlainPage.of(page));
-    json.writeStringField("markdown", page);
-    json.writeEndObject();
+    String summary = rule.summary();
+    writeMessage(json, "fullDescription", cut(summary));
+    if (withPage) {
+      writePage(json, rule.page().text());
+    } else {
+      writeMessage(json, "help", summary);
+    }
     if (docs.isPresent()) {
       json.writeStringField("helpUri", docs.get().pageOf(rule.name()));
     }
@@ -50,6 +57,13 @@ final class SarifRule {
       case WARNING -> "warning";
       case INFO -> "note";
     };
+  }
+
+  private static void writePage(JsonGenerator json, String page) throws IOException {
+    json.writeObjectFieldStart("help");
+    json.writeStringField("text", PlainPage.of(page));
+    json.writeStringField("markdown", page);
+    json.writeEndObject();
   }
 
   private static void writeProperties(JsonGenerator json, RuleDescription rule) throws IOException {

@@ -45,6 +45,17 @@ final class SarifReportTest {
   }
 
   @Test
+  void onlyARuleWithAResultCarriesItsPage() {
+    JsonNode run = Written.json(new SarifReport(OPTIONS), OrderRelaySample.in(root)).at("/runs/0");
+
+    assertThat(run.at("/tool/driver/rules"))
+        .allSatisfy(rule -> assertThat(rule.at("/help/text").asText()).isNotBlank())
+        .filteredOn(rule -> rule.get("help").has("markdown"))
+        .extracting(rule -> rule.get("id").asText())
+        .containsExactlyInAnyOrderElementsOf(run.get("results").findValuesAsText("ruleId"));
+  }
+
+  @Test
   void leavesTheCategoryToTheUpload() {
     JsonNode run = Written.json(new SarifReport(OPTIONS), OrderRelaySample.in(root)).at("/runs/0");
 
