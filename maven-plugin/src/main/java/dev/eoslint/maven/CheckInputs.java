@@ -29,9 +29,7 @@ record CheckInputs(Reactor reactor, Path startFolder, AnalysisOptions options, S
                     GoalSettings.of(new Analyzer(reactor, startFolder).settings(options))
                         .toTranscript()));
     return new CheckJob(
-        this,
-        settings.readLibraries() ? libraries.addedTo(modules) : modules,
-        libraries.cache());
+        this, settings.readLibraries() ? libraries.addedTo(modules) : modules, libraries.cache());
   }
 
   /**
