@@ -103,12 +103,18 @@ public final class ServicesCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     Checkout checkout = Checkout.in(trees, repository);
     Path tree = checkout.require(round.commits().getOrDefault(repository, "it"));
-    EoslintCommand command =
-        new EoslintCommand(Launcher.uncached(eoslint), checkout.options(), PATIENCE);
+    Launcher launcher = Launcher.uncached(eoslint);
+    // The rounds also judge the infos, most of which a default check does not look for.
+    List<String> withInfos = new ArrayList<>(checkout.options());
+    withInfos.add("--fail-on=info");
     grades.add(
         round,
         repository,
-        command.lint(repository, tree).orThrow().report().findings(),
-        command.map(tree).pipelines());
+        new EoslintCommand(launcher, withInfos, PATIENCE)
+            .lint(repository, tree)
+            .orThrow()
+            .report()
+            .findings(),
+        new EoslintCommand(launcher, checkout.options(), PATIENCE).map(tree).pipelines());
   }
 }

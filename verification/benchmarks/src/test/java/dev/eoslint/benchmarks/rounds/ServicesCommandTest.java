@@ -140,7 +140,8 @@ final class ServicesCommandTest {
     String option = "--classpath=@" + folder.resolve("trees/acme+relay.classpath");
     assertThat(Files.readAllLines(folder.resolve("calls")))
         .containsExactly(
-            "check --format=json " + option + " .", "map --format=json " + option + " .");
+            "check --format=json " + option + " --fail-on=info .",
+            "map --format=json " + option + " .");
   }
 
   @Test
